@@ -5,20 +5,9 @@
 KAFKA_VERSION=$(sed -n 's|.*<kafka.version>\(.*\)</.*|\1|p' "$HERE/kafka/pom.xml")
 
 build_kafka() {
-  local out=$IMAGES/on-demand/kafka-$KAFKA_VERSION.tar key base java server config
-  key=$(hash_of "$HERE"/kafka/* "$HERE/lib.sh" "$HERE/nofile.c" "$HERE/archive.py")
-  if ! is_current "$out" "$key"; then
-    install_packages "$BUILD_PACKAGES $IMAGE_PACKAGES"
-    say "building kafka $KAFKA_VERSION"
-    java=$(newest_java)
-    base=$(newest_base)
-    server=$(layer "kafka-$KAFKA_VERSION-$key" kafka_server)
-    config='{"User": "1000", "WorkingDir": "/", "ExposedPorts": {"9092/tcp": {}},
-      "Env": ["PATH=/opt/kafka/bin:/usr/lib/java/bin:/usr/sbin:/usr/bin"], "Cmd": ["kafka-server-start.sh", "/opt/kafka/config/server.properties"]}'
-    write_image "$out" "apache/kafka:$KAFKA_VERSION" "$config" "$base" "$java" "$server"
-    mark_current "$out" "$key"
-  fi
-  echo "$out"
+  java_server "apache/kafka:$KAFKA_VERSION" '{"User": "1000", "WorkingDir": "/", "ExposedPorts": {"9092/tcp": {}},
+    "Env": ["PATH=/opt/kafka/bin:/usr/lib/java/bin:/usr/sbin:/usr/bin"], "Cmd": ["kafka-server-start.sh", "/opt/kafka/config/server.properties"]}' \
+    kafka_server "$HERE"/kafka/*
 }
 
 kafka_server() {

@@ -6,21 +6,10 @@ OPENSEARCH_VERSION=3.6.0
 OPENSEARCH_IMAGE=shardwright.dev/test/opensearch:$OPENSEARCH_VERSION
 
 build_opensearch() {
-  local out=$IMAGES/on-demand/opensearch-$OPENSEARCH_VERSION.tar key base java server config
-  key=$(hash_of "$HERE"/opensearch/* "$HERE"/opensearch/repository-s3/* "$HERE/lib.sh" "$HERE/nofile.c" "$HERE/archive.py")
-  if ! is_current "$out" "$key"; then
-    install_packages "$BUILD_PACKAGES $IMAGE_PACKAGES"
-    say "building opensearch $OPENSEARCH_VERSION"
-    java=$(newest_java)
-    base=$(newest_base)
-    server=$(layer "opensearch-$OPENSEARCH_VERSION-$key" opensearch_server)
-    config='{"User": "1000:0", "WorkingDir": "/usr/share/opensearch", "Entrypoint": ["/bin/tini", "--", "/usr/local/bin/opensearch-entrypoint.sh"],
-      "ExposedPorts": {"9200/tcp": {}, "9300/tcp": {}},
-      "Env": ["PATH=/usr/share/opensearch/bin:/usr/lib/java/bin:/usr/sbin:/usr/bin", "OPENSEARCH_JAVA_HOME=/usr/lib/java"]}'
-    write_image "$out" "$OPENSEARCH_IMAGE" "$config" "$base" "$java" "$server"
-    mark_current "$out" "$key"
-  fi
-  echo "$out"
+  java_server "$OPENSEARCH_IMAGE" '{"User": "1000:0", "WorkingDir": "/usr/share/opensearch", "Entrypoint": ["/bin/tini", "--", "/usr/local/bin/opensearch-entrypoint.sh"],
+    "ExposedPorts": {"9200/tcp": {}, "9300/tcp": {}},
+    "Env": ["PATH=/usr/share/opensearch/bin:/usr/lib/java/bin:/usr/sbin:/usr/bin", "OPENSEARCH_JAVA_HOME=/usr/lib/java"]}' \
+    opensearch_server "$HERE"/opensearch/* "$HERE"/opensearch/repository-s3/*
 }
 
 opensearch_server() {
