@@ -1,5 +1,11 @@
 package dev.shardwright.cluster.resources;
 
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.api.NodeRole;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.MaxMapCount;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.NodeView;
 import java.util.Map;
@@ -9,10 +15,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The Elasticsearch settings that only the operator sets, each with what to use instead. This list is used for all
- * places where a user can set them: config, environment variables, command line and keystore.
+ * The Elasticsearch settings that only the operator sets: their values, and what users can use instead. The list is used for
+ * all places where a user can set them: config, environment variables, command line and keystore.
  */
 public final class OwnedSettings {
+    static final String ROLES = "node.roles";
+
     private static final SortedMap<String, String> KEYS = new TreeMap<>();
     private static final SortedMap<String, String> PREFIXES = new TreeMap<>();
 
@@ -24,7 +32,7 @@ public final class OwnedSettings {
         KEYS.put("discovery.type", "not needed: the operator forms clusters of any size, also with one node");
         KEYS.put("cluster.initial_master_nodes", "the operator sets it, only while the cluster forms");
         KEYS.put("node.name", "it is the name of the pod");
-        KEYS.put("node.roles", "use nodePools[].roles");
+        KEYS.put(ROLES, "use nodePools[].roles");
         KEYS.put("node.master", "use nodePools[].roles");
         KEYS.put("node.data", "use nodePools[].roles");
         KEYS.put("node.ingest", "use nodePools[].roles");
@@ -93,5 +101,53 @@ public final class OwnedSettings {
                 .filter(e -> key.startsWith(e.getKey()) || (key + ".").equals(e.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
+    }
+
+    /** The values that the operator writes to the elasticsearch.yml of a pool. */
+    static Map<String, Object> values(ElasticCluster cluster, NodePool pool) {
+        String name = cluster.getMetadata().getName();
+        ElasticClusterSpec spec = cluster.getSpec();
+        Map<String, Object> owned = new TreeMap<>();
+        owned.put("cluster.name", name);
+        owned.put("node.name", "${POD_NAME}");
+        // The operator drains nodes by this attribute. Administrators use other attributes in their filters.
+        owned.put("node.attr." + ClusterSettings.DRAIN_ATTRIBUTE, "${POD_NAME}");
+        owned.put("node.attr." + NodeView.POD_ATTRIBUTE, "${POD_UID}");
+        owned.put(ROLES, pool.roles().stream().map(NodeRole::word).toList());
+        owned.put("network.host", "0.0.0.0");
+        owned.put("network.publish_host", "${POD_IP}");
+        owned.put("http.port", Names.HTTP_PORT);
+        owned.put("transport.port", Names.TRANSPORT_PORT);
+        owned.put(
+                "discovery.seed_hosts",
+                Names.nodesService(name) + "." + cluster.getMetadata().getNamespace() + ".svc");
+        if (Readiness.hasPort(spec.version())) {
+            owned.put("readiness.port", Names.READINESS_PORT);
+        }
+        if (spec.kernel().maxMapCount().mode() == MaxMapCount.Mode.DisableMmap) {
+            owned.put("node.store.allow_mmap", false);
+        }
+        if (spec.placement().zoneKey() != null) {
+            owned.put(AWARENESS, "zone");
+        }
+        security(owned, spec.http().tls().enabled());
+        return owned;
+    }
+
+    private static void security(Map<String, Object> owned, boolean httpTls) {
+        owned.put("xpack.security.enabled", true);
+        // The user elastic is defined in the file realm, with the password in the Secret.
+        owned.put("xpack.security.authc.reserved_realm.enabled", false);
+        owned.put("xpack.security.authc.realms.file.file1.order", -100);
+        owned.put("xpack.security.transport.ssl.enabled", true);
+        owned.put("xpack.security.transport.ssl.verification_mode", "certificate");
+        owned.put("xpack.security.transport.ssl.certificate", PodPaths.TRANSPORT_CERTS + "/tls.crt");
+        owned.put("xpack.security.transport.ssl.key", PodPaths.TRANSPORT_CERTS + "/tls.key");
+        owned.put("xpack.security.transport.ssl.certificate_authorities", PodPaths.TRANSPORT_CERTS + "/ca.crt");
+        owned.put("xpack.security.http.ssl.enabled", httpTls);
+        if (httpTls) {
+            owned.put("xpack.security.http.ssl.certificate", PodPaths.HTTP_CERTS + "/tls.crt");
+            owned.put("xpack.security.http.ssl.key", PodPaths.HTTP_CERTS + "/tls.key");
+        }
     }
 }
