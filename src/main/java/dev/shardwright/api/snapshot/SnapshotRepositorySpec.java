@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import io.fabric8.generator.annotation.Required;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
@@ -89,6 +90,9 @@ public record SnapshotRepositorySpec(
         RepositoryDeletion deletionPolicy)
         implements HasCluster {
 
+    /** The fields with a storage location, for descriptions. */
+    static final String TYPES = "s3, fs, gcs or azure";
+
     public SnapshotRepositorySpec {
         readOnly = Boolean.TRUE.equals(readOnly);
         settings = Copies.of(settings);
@@ -123,4 +127,70 @@ public record SnapshotRepositorySpec(
         /** It is removed from the cluster; the files are kept. */
         Deregister
     }
+
+    /** A bucket of Google Cloud Storage. */
+    public record GcsLocation(
+            @Required
+            @Size(min = 3, max = 222)
+            @ValidationRule(
+                    value = "self.matches('^[a-z0-9][-a-z0-9._]*[a-z0-9]$')",
+                    message = "gcs.bucket must be only the name of the bucket, without gs:// and path: put the path into"
+                            + " basePath")
+            @JsonPropertyDescription("Name of the bucket. It must exist.")
+            String bucket,
+
+            @Size(max = 500)
+            @ValidationRule(
+                    value = "!self.startsWith('/') && !self.endsWith('/')",
+                    message = "gcs.basePath must not begin or end with /")
+            @JsonPropertyDescription("Path in the bucket. Two clusters must not write to the same path. Default: the"
+                    + " root of the bucket.")
+            String basePath,
+
+            @Size(min = 1, max = 100)
+            @ValidationRule(
+                    value = "self.matches('^[a-z0-9]([-_a-z0-9]*[a-z0-9])?$')",
+                    message = "gcs.client must contain only lower-case letters, digits, - and _")
+            @JsonPropertyDescription("Name of the client in the keystore (gcs.client.<name>.credentials_file). Default: on"
+                    + " an ElasticCluster with credentialsSecretName the name of this resource, else default.")
+            String client,
+
+            @Size(min = 1, max = 253)
+            @JsonPropertyDescription("Secret with the key credentials_file: the JSON key of a service account. For an"
+                    + " ElasticCluster, the operator adds it to the keystore of every node. For an external cluster, its"
+                    + " administrator must add it. Default: the nodes use the service account of the host.")
+            String credentialsSecretName) {}
+
+    /** A container of Azure Blob Storage. */
+    public record AzureLocation(
+            @Required
+            @Size(min = 3, max = 63)
+            @ValidationRule(
+                    value = "self.matches('^[a-z0-9](-?[a-z0-9])*$')",
+                    message = "azure.container must be only the name of the container, without address and path: put the"
+                            + " path into basePath")
+            @JsonPropertyDescription("Name of the container. It must exist.")
+            String container,
+
+            @Size(max = 500)
+            @ValidationRule(
+                    value = "!self.startsWith('/') && !self.endsWith('/')",
+                    message = "azure.basePath must not begin or end with /")
+            @JsonPropertyDescription("Path in the container. Two clusters must not write to the same path. Default: the"
+                    + " root of the container.")
+            String basePath,
+
+            @Size(min = 1, max = 100)
+            @ValidationRule(
+                    value = "self.matches('^[a-z0-9]([-_a-z0-9]*[a-z0-9])?$')",
+                    message = "azure.client must contain only lower-case letters, digits, - and _")
+            @JsonPropertyDescription("Name of the client in the keystore (azure.client.<name>.account). Default: on an"
+                    + " ElasticCluster with credentialsSecretName the name of this resource, else default.")
+            String client,
+
+            @Size(min = 1, max = 253)
+            @JsonPropertyDescription("Secret with the key account (the name of the storage account), and either key (its"
+                    + " access key) or sas_token. For an ElasticCluster, the operator adds them to the keystore of every"
+                    + " node. For an external cluster, its administrator must add them.")
+            String credentialsSecretName) {}
 }

@@ -18,7 +18,7 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("The cluster: the name of an ElasticCluster, or the host of an external one.")
         String cluster,
 
-        @JsonPropertyDescription("s3, fs, gcs or azure; existing if the spec has none of them.")
+        @JsonPropertyDescription(SnapshotRepositorySpec.TYPES + "; existing if the spec has none of them.")
         String type,
 
         @JsonPropertyDescription("Name of the repository in Elasticsearch.")

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.security;
 
+import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.Map;
 import java.util.Objects;
@@ -11,10 +12,6 @@ import java.util.regex.Pattern;
  * of remote clusters. Other entries need a restart.
  */
 final class ReloadableSettings {
-    private static final Pattern ALWAYS = Pattern.compile("s3[.]client[.][^.]+[.](access_key|secret_key|session_token)"
-            + "|azure[.]client[.][^.]+[.](account|key|sas_token)"
-            + "|gcs[.]client[.][^.]+[.]credentials_file");
-
     /** Since 8.13. */
     private static final Pattern LATELY = Pattern.compile("cluster[.]remote[.][^.]+[.]credentials");
 
@@ -32,7 +29,7 @@ final class ReloadableSettings {
         keys.addAll(after.keySet());
         return keys.stream()
                 .filter(key -> !Objects.equals(before.get(key), after.get(key)))
-                .allMatch(key -> ALWAYS.matcher(key).matches()
+                .allMatch(key -> RepositoryTypes.isReloadable(key)
                         || (late && LATELY.matcher(key).matches()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.shardwright.elasticsearch.repository;
 
-import dev.shardwright.api.snapshot.AzureLocation;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.AzureLocation;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import java.util.List;
@@ -42,13 +42,18 @@ final class AzureRepository implements RepositoryType {
     }
 
     @Override
+    public List<String> credentialKeys() {
+        return List.of("account", "key", "sas_token");
+    }
+
+    @Override
     public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         return Optional.ofNullable(repository.getSpec().azure().credentialsSecretName())
                 .map(secret -> new ClientCredentials(
                         "azure.credentialsSecretName",
                         secret,
                         "azure.client." + client(repository) + ".",
-                        List.of("account", "key", "sas_token")));
+                        credentialKeys()));
     }
 
     @Override

@@ -14,11 +14,7 @@ final class ExistingRepository implements RepositoryType {
 
     @Override
     public boolean isOf(SnapshotRepositorySpec spec) {
-        return spec.external() != null
-                && spec.s3() == null
-                && spec.fs() == null
-                && spec.gcs() == null
-                && spec.azure() == null;
+        return spec.external() != null;
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.shardwright.elasticsearch.repository;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.shardwright.api.snapshot.GcsLocation;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.GcsLocation;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import java.security.GeneralSecurityException;
@@ -62,10 +62,15 @@ final class GcsRepository implements RepositoryType {
     }
 
     @Override
+    public List<String> credentialKeys() {
+        return List.of(KEY);
+    }
+
+    @Override
     public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         return Optional.ofNullable(repository.getSpec().gcs().credentialsSecretName())
                 .map(secret -> new ClientCredentials(
-                        "gcs.credentialsSecretName", secret, "gcs.client." + client(repository) + ".", List.of(KEY)));
+                        "gcs.credentialsSecretName", secret, "gcs.client." + client(repository) + ".", credentialKeys()));
     }
 
     @Override

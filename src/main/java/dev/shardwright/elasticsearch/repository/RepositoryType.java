@@ -27,6 +27,11 @@ public interface RepositoryType {
         return Optional.empty();
     }
 
+    /** The keys of a Secret with credentials. In the keystore, each is {@code <type>.client.<client>.<key>}. */
+    default List<String> credentialKeys() {
+        return List.of();
+    }
+
     /** The credentials that the spec names; empty if there are none. */
     default Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         return Optional.empty();

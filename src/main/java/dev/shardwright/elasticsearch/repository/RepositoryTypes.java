@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch.repository;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import java.util.List;
 
@@ -8,8 +10,10 @@ public final class RepositoryTypes {
     /** The name of the type of repositories that another client registers. */
     public static final String EXISTING = "existing";
 
+    private static final Pattern CLIENT_SETTING = Pattern.compile("(?<type>[^.]+)[.]client[.][^.]+[.](?<key>.+)");
     private static final RepositoryType FS = new FsRepository();
 
+    /** The first type that matches a spec is used. {@link ExistingRepository} matches all external clusters, so it is last. */
     public static final List<RepositoryType> ALL =
             List.of(new S3Repository(), FS, new GcsRepository(), new AzureRepository(), new ExistingRepository());
 
@@ -23,5 +27,11 @@ public final class RepositoryTypes {
     /** Whether a keystore entry can belong to a repository. */
     public static boolean isCredential(String setting) {
         return ALL.stream().anyMatch(type -> setting.startsWith(type.name() + ".client."));
+    }
+
+    /** Whether a keystore entry is one of the credentials of a client, which running nodes can reload. */
+    public static boolean isReloadable(String setting) {
+        Matcher parts = CLIENT_SETTING.matcher(setting);
+        return parts.matches() && ALL.stream().anyMatch(type -> type.name().equals(parts.group("type")) && type.credentialKeys().contains(parts.group("key")));
     }
 }

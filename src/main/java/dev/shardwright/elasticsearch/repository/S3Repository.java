@@ -68,6 +68,11 @@ final class S3Repository implements RepositoryType {
     }
 
     @Override
+    public List<String> credentialKeys() {
+        return List.of("access_key", "secret_key", "session_token");
+    }
+
+    @Override
     public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         S3Credentials credentials = repository.getSpec().s3().credentials();
         return Optional.ofNullable(credentials.secretName())
@@ -76,7 +81,7 @@ final class S3Repository implements RepositoryType {
                         "s3.credentials.secretName",
                         secret,
                         "s3.client." + client(repository) + ".",
-                        List.of("access_key", "secret_key", "session_token")));
+                        credentialKeys()));
     }
 
     @Override
