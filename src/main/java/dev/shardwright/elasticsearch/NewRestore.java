@@ -1,5 +1,8 @@
 package dev.shardwright.elasticsearch;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import dev.shardwright.api.snapshot.RestoreSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +26,24 @@ public record NewRestore(
         boolean globalState,
         List<String> featureStates,
         List<String> leftOut) {
+    private static final String POLICY = "index.lifecycle.name";
+
+    /** The restore of these indices and data streams with the options of a spec. */
+    public static NewRestore of(RestoreSpec spec, List<String> indices) {
+        Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());
+        if (spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove) {
+            leftOut.add(POLICY); // a setting that no index has is ignored
+        }
+        return new NewRestore(
+                indices,
+                spec.partial(),
+                Optional.ofNullable(spec.rename()).map(r -> new Renaming(r.pattern(), r.replacement())),
+                spec.includeAliases(),
+                spec.includeGlobalState(),
+                spec.featureStates(),
+                List.copyOf(leftOut));
+    }
+
     /**
      * A change of names.
      *

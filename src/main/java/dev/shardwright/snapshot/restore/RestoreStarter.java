@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Starts a restore in Elasticsearch once. Only the indices in the cluster show whether it has started. */
 record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
-    private static final String POLICY = "index.lifecycle.name";
+    
 
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
     private static final Set<String> TEMPORARY = Set.of(
@@ -108,7 +108,7 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                         SnapshotReason.Refused,
                         "another client has created index " + index.name() + " since the check");
             });
-            return api.startRestore(record.place().repository(), record.place().snapshot(), what());
+            return api.startRestore(record.place().repository(), record.place().snapshot(), NewRestore.of(spec, record.names()));
         });
     }
 
@@ -129,18 +129,4 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
         }
     }
 
-    private NewRestore what() {
-        Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());
-        if (spec.lifecyclePolicies() == LifecyclePolicies.Remove) {
-            leftOut.add(POLICY); // a setting that no index has is ignored
-        }
-        return new NewRestore(
-                record.names(),
-                spec.partial(),
-                Optional.ofNullable(spec.rename()).map(r -> new NewRestore.Renaming(r.pattern(), r.replacement())),
-                spec.includeAliases(),
-                spec.includeGlobalState(),
-                spec.featureStates(),
-                List.copyOf(leftOut));
-    }
 }
