@@ -37,6 +37,12 @@ public final class ClusterDirectory {
         return Optional.ofNullable(entries.get(new ResourceID(name, namespace)));
     }
 
+    /** The same for the cluster that a resource refers to; empty for an external cluster. */
+    public Optional<Entry> find(CustomResource<? extends HasCluster, ?> resource) {
+        return Optional.ofNullable(resource.getSpec().clusterRef())
+                .flatMap(ref -> find(resource.getMetadata().getNamespace(), ref.name()));
+    }
+
     /** Calls {@code changed} with each of these resources whose cluster has changed or was deleted. It must not block. */
     public <R extends CustomResource<? extends HasCluster, ?>> void onChange(
             Cache<R> resources, Consumer<ResourceID> changed) {

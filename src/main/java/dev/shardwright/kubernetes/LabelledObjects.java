@@ -84,8 +84,7 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
 
     /** By label and not by owner: volume claims are kept without their owner, and other objects own the pods. */
     private Set<ResourceID> owner(HasMetadata child) {
-        return Stream.ofNullable(child.getMetadata().getLabels())
-                .flatMap(labels -> Stream.ofNullable(labels.get(label)))
+        return Labels.label(child, label).stream()
                 .map(name -> new ResourceID(name, child.getMetadata().getNamespace()))
                 .collect(Collectors.toSet());
     }

@@ -172,7 +172,21 @@ public final class Labels {
         return wrapped ? label.substring(1, label.length() - 1) : label;
     }
 
+
+    public static Optional<String> label(HasMetadata object, String name) {
+        return Optional.ofNullable(object.getMetadata().getLabels()).map(labels -> labels.get(name));
+    }
+
+    public static Optional<String> annotation(HasMetadata object, String name) {
+        return Optional.ofNullable(object.getMetadata().getAnnotations()).map(annotations -> annotations.get(name));
+    }
+
+    /** The pool of a pod or a volume claim; an empty text if it has none. */
+    public static String pool(HasMetadata object) {
+        return label(object, POOL).orElse("");
+    }
+
     public static boolean isTrue(HasMetadata object, String annotation) {
-        return "true".equals(Copies.of(object.getMetadata().getAnnotations()).get(annotation));
+        return annotation(object, annotation).filter("true"::equals).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.kubernetes;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 /** The names of all objects that belong to a cluster. Users and other tools depend on them, so they never change. */
 public final class Names {
     /** The API group, and the prefix of every label and annotation. */
@@ -127,5 +128,10 @@ public final class Names {
     /** The PodDisruptionBudget of the pools that share roles. */
     public static String disruptionBudget(String cluster, String group) {
         return cluster + "-" + group;
+    }
+
+    /** An object in a message, for example "Secret quickstart-elastic-user". */
+    public static String withKind(HasMetadata object) {
+        return object.getKind() + " " + object.getMetadata().getName();
     }
 }

@@ -54,9 +54,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public Optional<String> changing(IndexLifecycle lifecycle) {
-        return Optional.ofNullable(lifecycle.getSpec().clusterRef())
-                .map(ClusterRef::name)
-                .flatMap(name -> directory.find(lifecycle.getMetadata().getNamespace(), name))
+        return directory.find(lifecycle)
                 .flatMap(ClusterDirectory.Entry::changing);
     }
 

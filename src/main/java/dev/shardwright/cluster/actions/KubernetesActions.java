@@ -114,7 +114,7 @@ public final class KubernetesActions {
         if (existing.getMetadata().getDeletionTimestamp() != null || !expectations.deleted(existing)) {
             return List.of();
         }
-        String object = existing.getKind() + " " + existing.getMetadata().getName();
+        String object = Names.withKind(existing);
         try {
             // The resourceVersion is a precondition: only the version of the object that the plan used is deleted.
             api.delete(existing);
@@ -150,7 +150,7 @@ public final class KubernetesActions {
             return List.of();
         } catch (KubernetesClientException e) {
             return List.of(ApiErrors.failure(
-                    object.getKind() + " " + object.getMetadata().getName(), e));
+                    Names.withKind(object), e));
         }
     }
 

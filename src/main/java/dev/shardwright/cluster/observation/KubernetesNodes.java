@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.ElasticCluster;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -61,7 +62,7 @@ public final class KubernetesNodes implements AutoCloseable {
         }
         interested.put(ResourceID.fromResource(cluster), key);
         Map<String, String> zones = new HashMap<>();
-        started().ifPresent(nodes -> nodes.getStore().list().forEach(node -> zone(node, key)
+        started().ifPresent(nodes -> nodes.getStore().list().forEach(node -> Labels.label(node, key)
                 .ifPresent(zone -> zones.put(node.getMetadata().getName(), zone))));
         return Map.copyOf(zones);
     }
@@ -114,7 +115,7 @@ public final class KubernetesNodes implements AutoCloseable {
         return client.nodes().inform(new ResourceEventHandler<>() {
             @Override
             public void onAdd(Node node) {
-                notifyClusters(key -> zone(node, key).isPresent());
+                notifyClusters(key -> Labels.label(node, key).isPresent());
             }
 
             @Override
@@ -122,20 +123,17 @@ public final class KubernetesNodes implements AutoCloseable {
                 // Nodes are updated every few seconds without a change of their zone.
                 if (!Objects.equals(
                         before.getMetadata().getLabels(), node.getMetadata().getLabels())) {
-                    notifyClusters(key -> !zone(before, key).equals(zone(node, key)));
+                    notifyClusters(key -> !Labels.label(before, key).equals(Labels.label(node, key)));
                 }
             }
 
             @Override
             public void onDelete(Node node, boolean unknown) {
-                notifyClusters(key -> zone(node, key).isPresent());
+                notifyClusters(key -> Labels.label(node, key).isPresent());
             }
         });
     }
 
-    private static Optional<String> zone(Node node, String key) {
-        return Optional.ofNullable(node.getMetadata().getLabels()).map(labels -> labels.get(key));
-    }
 
     private void notifyClusters(Predicate<String> changed) {
         Set<String> keys =

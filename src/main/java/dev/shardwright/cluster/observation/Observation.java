@@ -88,8 +88,7 @@ public record Observation(
 
     /** The revision from which a pod or a StatefulSet was created; an empty string if it is unknown. */
     public static String revisionOf(HasMetadata object) {
-        Map<String, String> annotations = object.getMetadata().getAnnotations();
-        return annotations == null ? "" : annotations.getOrDefault(Labels.REVISION, "");
+        return Labels.annotation(object, Labels.REVISION).orElse("");
     }
 
     /**

@@ -66,7 +66,7 @@ public final class Observer {
 
     /** Whether the StatefulSet of a node was deleted without its pod. The next StatefulSet adopts the pod. */
     private static boolean isOrphaned(ElasticCluster cluster, Pod pod) {
-        String pool = pod.getMetadata().getLabels().getOrDefault(Labels.POOL, "");
+        String pool = Labels.pool(pod);
         String prefix = Names.statefulSet(cluster.getMetadata().getName(), pool) + "-";
         return pod.getMetadata().getOwnerReferences().isEmpty()
                 && Ordinals.count(prefix, Stream.of(pod.getMetadata().getName()))

@@ -131,7 +131,7 @@ final class ClaimPlanner {
         Optional<NodePool> pool = situation
                 .cluster()
                 .getSpec()
-                .pool(claim.getMetadata().getLabels().getOrDefault(Labels.POOL, ""));
+                .pool(Labels.pool(claim));
         return pool.filter(p -> grow && bound)
                 .map(p -> p.storage().size())
                 .filter(size -> Quantities.isMore(size, now.toString()))
@@ -144,7 +144,7 @@ final class ClaimPlanner {
                 || situation
                         .cluster()
                         .getSpec()
-                        .pool(claim.getMetadata().getLabels().getOrDefault(Labels.POOL, ""))
+                        .pool(Labels.pool(claim))
                         .filter(NodePool::isMasterEligible)
                         .isPresent();
     }

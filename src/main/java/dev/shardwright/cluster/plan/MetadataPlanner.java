@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.SpecMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -15,19 +16,16 @@ final class MetadataPlanner {
     static List<KubernetesAction> plan(PlanContext s, List<KubernetesAction> others) {
         Set<String> busy = others.stream()
                 .flatMap(MetadataPlanner::object)
-                .map(MetadataPlanner::title)
+                .map(Names::withKind)
                 .collect(Collectors.toSet());
         return Stream.concat(s.seen().pods().stream(), s.seen().claims().stream())
-                .filter(object -> object.getMetadata().getDeletionTimestamp() == null && !busy.contains(title(object)))
+                .filter(object -> object.getMetadata().getDeletionTimestamp() == null && !busy.contains(Names.withKind(object)))
                 .flatMap(object -> SpecMetadata.change(s.cluster(), object).stream()
                         .map(change -> new KubernetesAction.ChangeMetadata(object, change)))
                 .map(KubernetesAction.class::cast)
                 .toList();
     }
 
-    private static String title(HasMetadata object) {
-        return object.getKind() + " " + object.getMetadata().getName();
-    }
 
     private static Stream<HasMetadata> object(KubernetesAction action) {
         return switch (action) {

@@ -67,7 +67,7 @@ final class NodeInventory {
         // Pools that were removed from the spec, and pods that their StatefulSet no longer has.
         Set<String> dropped =
                 seen.statefulSets().stream().map(Observation::poolOf).collect(Collectors.toSet());
-        seen.pods().forEach(p -> dropped.add(p.getMetadata().getLabels().getOrDefault(Labels.POOL, "")));
+        seen.pods().forEach(p -> dropped.add(Labels.pool(p)));
         dropped.stream()
                 .filter(pool -> cluster.getSpec().pool(pool).isEmpty())
                 .sorted()

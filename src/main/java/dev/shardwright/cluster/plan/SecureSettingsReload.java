@@ -41,9 +41,7 @@ public final class SecureSettingsReload {
     /** Whether a node is known to have them: it reported them, or its pod was created well after the change. */
     static boolean has(Pod pod, SecureSettingsChange change) {
         boolean young = Timestamps.created(pod).isAfter(change.at().plus(MARGIN));
-        Map<String, String> annotations =
-                Optional.ofNullable(pod.getMetadata().getAnnotations()).orElse(Map.of());
-        return young || change.mark().equals(annotations.get(Labels.LOADED_CHANGE));
+        return young || Labels.annotation(pod, Labels.LOADED_CHANGE).filter(change.mark()::equals).isPresent();
     }
 
     /** The times at which nodes that have not reloaded a change are overdue. */

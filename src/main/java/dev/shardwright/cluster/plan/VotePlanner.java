@@ -58,7 +58,7 @@ final class VotePlanner {
 
     /** The annotation on a claim: the operator has excluded its node from voting, or will do so. */
     static Optional<String> mark(PersistentVolumeClaim claim) {
-        return Optional.ofNullable(claim.getMetadata().getAnnotations()).map(a -> a.get(Labels.VOTE_WITHDRAWN));
+        return Labels.annotation(claim, Labels.VOTE_WITHDRAWN);
     }
 
     /** The required annotations of the nodes whose annotation changes. Empty: the annotation is removed. */

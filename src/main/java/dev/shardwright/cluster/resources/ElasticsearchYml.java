@@ -18,47 +18,25 @@ import java.util.TreeMap;
 
 /** The elasticsearch.yml of a pool: the entries of the user, then those of the operator, which the user cannot set. */
 final class ElasticsearchYml {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    
     
 
     private ElasticsearchYml() {}
 
-    /** One line for each entry, sorted. Values are JSON, which is valid YAML. */
     static String of(ElasticCluster cluster, NodePool pool) {
         TreeMap<String, Object> settings = new TreeMap<>();
         settings.putAll(Settings.flatten(cluster.getSpec().config()));
         settings.putAll(Settings.flatten(pool.config()));
         settings.putAll(OwnedSettings.values(cluster, pool));
-        return settings.entrySet().stream()
-                .map(e -> json(e.getKey()) + ": " + json(e.getValue()))
-                .collect(joining("\n", "", "\n"));
+        return Settings.write(settings);
     }
 
     /** The roles in a file that this class created; none if it is not valid. */
     static List<String> roles(String yml) {
-        String key = json(OwnedSettings.ROLES) + ": ";
-        return yml.lines()
-                .filter(line -> line.startsWith(key))
-                .findFirst()
-                .map(line -> texts(line.substring(key.length())))
-                .orElse(List.of());
-    }
-
-    private static List<String> texts(String list) {
-        try {
-            return List.of(JSON.readValue(list, String[].class));
-        } catch (JsonProcessingException e) {
-            return List.of();
-        }
+        return Settings.read(yml, OwnedSettings.ROLES, String[].class).map(roles -> List.of(roles)).orElse(List.of());
     }
 
 
 
-    private static String json(Object value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a setting is not representable as JSON", e);
-        }
-    }
+
 }

@@ -117,8 +117,7 @@ public final class PoolStatefulSet {
 
     /** How many nodes a hibernated StatefulSet had. */
     public static Optional<Integer> asleep(StatefulSet set) {
-        return Optional.ofNullable(set.getMetadata().getAnnotations())
-                .map(a -> a.get(Labels.ASLEEP))
+        return Labels.annotation(set, Labels.ASLEEP)
                 .filter(n -> n.matches("\\d{1,4}"))
                 .map(Integer::valueOf);
     }

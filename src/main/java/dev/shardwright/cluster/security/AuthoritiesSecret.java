@@ -36,8 +36,8 @@ final class AuthoritiesSecret {
                         current.get(),
                         next,
                         previous,
-                        annotation(secret, Labels.ROTATION_TRIGGER),
-                        annotation(secret, Labels.ROTATION_SINCE).flatMap(Timestamps::parse)));
+                        Labels.annotation(secret, Labels.ROTATION_TRIGGER),
+                        Labels.annotation(secret, Labels.ROTATION_SINCE).flatMap(Timestamps::parse)));
     }
 
     static Secret write(ElasticCluster cluster, Authorities authorities) {
@@ -93,7 +93,4 @@ final class AuthoritiesSecret {
         return secret.getData().keySet().stream().anyMatch(key -> key.startsWith(prefix));
     }
 
-    private static Optional<String> annotation(Secret secret, String name) {
-        return Optional.ofNullable(secret.getMetadata().getAnnotations()).map(all -> all.get(name));
-    }
 }

@@ -22,7 +22,6 @@ public final class KibanaYml {
 
     private KibanaYml() {}
 
-    /** One line for each setting, sorted. Values are JSON, which is valid YAML. */
     static String of(KibanaInputs inputs) {
         KibanaSpec spec = inputs.kibana().getSpec();
         Map<String, Object> settings = new TreeMap<>();
@@ -50,9 +49,7 @@ public final class KibanaYml {
         settings.putAll(inputs.keys());
         settings.computeIfPresent(
                 KeysRule.EARLIER, (name, keys) -> without(inputs.keys().get(KeysRule.SAVED_OBJECTS), keys));
-        return settings.entrySet().stream()
-                .map(e -> json(e.getKey()) + ": " + json(e.getValue()))
-                .collect(Collectors.joining("\n", "", "\n"));
+        return Settings.write(settings);
     }
 
     /** Kibana does not start if the earlier keys contain the current one, as they do before a user changes the key. */
@@ -83,32 +80,15 @@ public final class KibanaYml {
 
     /** The user in a file that this class created. */
     public static Optional<Login> login(String yml) {
-        return value(yml, USERNAME).flatMap(user -> value(yml, PASSWORD).map(password -> new Login(user, password)));
+        return Settings.read(yml, USERNAME, String.class).flatMap(user -> Settings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
     }
 
     /** The encryption keys in a file that this class created. */
     public static Optional<Map<String, String>> keys(String yml) {
         Map<String, String> keys = new TreeMap<>();
-        KeysRule.NAMES.forEach(name -> value(yml, name).ifPresent(key -> keys.put(name, key)));
+        KeysRule.NAMES.forEach(name -> Settings.read(yml, name, String.class).ifPresent(key -> keys.put(name, key)));
         return Optional.of(keys).filter(all -> all.size() == KeysRule.NAMES.size());
     }
 
-    private static Optional<String> value(String yml, String setting) {
-        String key = json(setting) + ": ";
-        return yml.lines().filter(line -> line.startsWith(key)).findFirst().flatMap(line -> {
-            try {
-                return Optional.of(JSON.readValue(line.substring(key.length()), String.class));
-            } catch (JsonProcessingException e) {
-                return Optional.empty();
-            }
-        });
-    }
 
-    private static String json(Object value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a setting is not representable as JSON", e);
-        }
-    }
 }

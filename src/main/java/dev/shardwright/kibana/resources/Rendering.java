@@ -61,8 +61,7 @@ public record Rendering(String revision, Map<String, String> texts, PodTemplateS
 
     /** The configuration in a Secret; empty if it is not complete. */
     public static Optional<Rendering> read(Secret config) {
-        return Optional.ofNullable(config.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(Labels.REVISION))
+        return Labels.annotation(config, Labels.REVISION)
                 .flatMap(revision -> read(revision, NamedSecrets.text(config)));
     }
 

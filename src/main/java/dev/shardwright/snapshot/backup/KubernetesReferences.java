@@ -78,8 +78,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     private Optional<ClusterDirectory.Entry> entry(Snapshot snapshot) {
         return repository(snapshot)
-                .flatMap(r -> Optional.ofNullable(r.getSpec().clusterRef()))
-                .flatMap(ref -> clusters.find(snapshot.getMetadata().getNamespace(), ref.name()));
+                .flatMap(clusters::find);
     }
 
     @Override

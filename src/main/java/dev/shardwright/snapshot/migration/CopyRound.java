@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Migration;
@@ -104,7 +105,7 @@ record CopyRound(Migration migration, References references) {
         if (!isOwn(child)) {
             throw new WaitingException(
                     SnapshotReason.NameTaken,
-                    "name already in use: " + name(child)
+                    "name already in use: " + Names.withKind(child)
                             + " was not created by this Migration, and the operator does not change it. Delete it, or"
                             + " give the Migration another name");
         }
@@ -120,19 +121,16 @@ record CopyRound(Migration migration, References references) {
         if (succeeded.filter(c -> c.getStatus().equals("True")).isEmpty()) {
             throw new FailedException(
                     succeeded.<Reason>map(c -> c::getReason).orElse(SnapshotReason.Failed),
-                    name(child) + ": " + succeeded.map(Condition::getMessage).orElse("no reason is known"));
+                    Names.withKind(child) + ": " + succeeded.map(Condition::getMessage).orElse("no reason is known"));
         }
     }
 
     private static WaitingException running(HasMetadata child, Optional<String> waitingFor) {
         return new WaitingException(
                 child instanceof Restore ? SnapshotReason.RestoreRuns : SnapshotReason.SnapshotRuns,
-                name(child) + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
+                Names.withKind(child) + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
     }
 
-    private static String name(HasMetadata child) {
-        return child.getKind() + " " + child.getMetadata().getName();
-    }
 
     private boolean isOwn(HasMetadata child) {
         return Ownership.by(migration, child);

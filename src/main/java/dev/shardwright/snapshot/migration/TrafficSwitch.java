@@ -113,8 +113,7 @@ record TrafficSwitch(Migration migration) {
     }
 
     private static String label(Service service) {
-        return Optional.ofNullable(service.getMetadata().getLabels())
-                .map(labels -> labels.get(Labels.MIGRATION))
+        return Labels.label(service, Labels.MIGRATION)
                 .orElse("");
     }
 

@@ -62,23 +62,19 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public Optional<String> clusterUuid(SnapshotRepository repository) {
-        return entry(repository).flatMap(ClusterDirectory.Entry::clusterUuid);
+        return directory.find(repository).flatMap(ClusterDirectory.Entry::clusterUuid);
     }
 
     @Override
     public Set<String> members(SnapshotRepository repository) {
-        return entry(repository).map(ClusterDirectory.Entry::members).orElse(Set.of());
+        return directory.find(repository).map(ClusterDirectory.Entry::members).orElse(Set.of());
     }
 
     @Override
     public Optional<String> changing(SnapshotRepository repository) {
-        return entry(repository).flatMap(ClusterDirectory.Entry::changing);
+        return directory.find(repository).flatMap(ClusterDirectory.Entry::changing);
     }
 
-    private Optional<ClusterDirectory.Entry> entry(SnapshotRepository repository) {
-        return Optional.ofNullable(repository.getSpec().clusterRef())
-                .flatMap(ref -> directory.find(repository.getMetadata().getNamespace(), ref.name()));
-    }
 
     @Override
     public Optional<Secret> credentials(SnapshotRepository repository) {

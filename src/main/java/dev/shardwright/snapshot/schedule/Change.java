@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
@@ -10,8 +11,7 @@ sealed interface Change {
 
     /** Identifies the change among others of the schedule. */
     default String name() {
-        return getClass().getSimpleName() + " " + object().getKind() + " "
-                + object().getMetadata().getName();
+        return getClass().getSimpleName() + " " + Names.withKind(object());
     }
 
     record Create(HasMetadata object) implements Change {}

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -92,7 +93,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
         writeEvent(
                 schedule,
                 SnapshotReason.Created,
-                created.getKind() + " " + created.getMetadata().getName());
+                Names.withKind(created));
     }
 
     @Override
@@ -101,7 +102,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
         writeEvent(
                 schedule,
                 SnapshotReason.Deleted,
-                object.getKind() + " " + object.getMetadata().getName() + ": " + why);
+                Names.withKind(object) + ": " + why);
     }
 
     private void writeEvent(SnapshotSchedule schedule, Reason reason, String message) {

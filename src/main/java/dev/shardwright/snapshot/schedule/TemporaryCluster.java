@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -77,8 +78,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         }
         for (Optional<? extends HasMetadata> object : List.of(cluster(view), repository(view))) {
             if (object.isPresent() && own(view, object).isEmpty()) {
-                return Optional.of("the drill did not create " + object.get().getKind() + " "
-                        + object.get().getMetadata().getName() + ", and needs this name: rename it or this schedule");
+                return Optional.of("the drill did not create " + Names.withKind(object.get()) + ", and needs this name: rename it or this schedule");
             }
         }
         if (view.repository().isEmpty()) {
