@@ -40,12 +40,8 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    /** Creates a reconcile with these parts. */
-    public Reconciliation(Observer observer, Keeper keeper, PlanExecutor actor) {
-        this(observer, keeper, actor, (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, Set.of()));
-    }
 
-    /** Creates a reconcile with another planner: for additional problems, or for tests without some of the rules. */
+    
     public Reconciliation(Observer observer, Keeper keeper, PlanExecutor actor, Planning planning) {
         this.observer = observer;
         this.keeper = keeper;

@@ -42,10 +42,6 @@ public record ClusterView(
             attributes = Map.copyOf(attributes);
         }
 
-        /** A node without attributes. */
-        public NodeView(String id, String ephemeralId, String name, List<String> roles) {
-            this(id, ephemeralId, name, roles, Map.of());
-        }
     }
 
     /**

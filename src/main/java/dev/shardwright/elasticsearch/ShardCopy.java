@@ -43,7 +43,4 @@ public record ShardCopy(
         return state == State.RELOCATING || state == State.INITIALIZING;
     }
 
-    public boolean isOfSameShard(ShardCopy other) {
-        return shard == other.shard && index.equals(other.index);
-    }
 }

@@ -121,15 +121,6 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
-    /** Runs the cleanup of a resource that is being deleted. The framework does not report its errors. */
-    public DeleteControl cleanup(R resource, Context<R> context, Supplier<DeleteControl> cleanup) {
-        try {
-            return cleanup.get();
-        } catch (RuntimeException e) {
-            return DeleteControl.noFinalizerRemoval()
-                    .rescheduleAfter(report(resource, context, e).toMillis());
-        }
-    }
 
     /** Reports an error that the framework does not see. Returns the pause before the next attempt. */
     public Duration report(R resource, Context<R> context, Throwable error) {

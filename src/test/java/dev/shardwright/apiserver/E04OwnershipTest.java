@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver;
 
+import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -62,7 +63,7 @@ class E04OwnershipTest extends OperatorTest {
             for (String pool : List.of("master", "data")) {
                 NodePool spec = cluster.getSpec().pool(pool).orElseThrow();
                 String name = Revision.nameOf(
-                        cluster, pool, PodInputs.of(cluster, spec).revision());
+                        cluster, pool, PodInputs.of(cluster, spec, OptionalInt.empty()).revision());
                 editor.resource(files(name, pool, bad.toString())).create();
                 ControllerRevision record = new ControllerRevisionBuilder()
                         .withMetadata(labelled(name, Map.of(Labels.REVISION_OF, pool)))

@@ -76,7 +76,7 @@ public final class Answer {
     }
 
     public Answer node(String name, String version, List<String> roles) {
-        nodes.put(name, new Node(name, id(name), Optional.ofNullable(version), roles));
+        nodes.put(name, new Node(name, id(name), Optional.ofNullable(version), roles, Map.of()));
         disks.put(name, new NodeDisk(name, DISK, DISK));
         return this;
     }
@@ -136,7 +136,7 @@ public final class Answer {
     public Answer shards(String... lines) {
         shards = Shards.of(lines);
         for (ShardCopy copy : shards) {
-            int replicas = (int) shards.stream().filter(copy::isOfSameShard).count() - 1;
+            int replicas = (int) shards.stream().filter(other -> isSameShard(copy, other)).count() - 1;
             Optional<IndexInfo> before = Optional.ofNullable(indices.get(copy.index()));
             indices.put(
                     copy.index(),
@@ -255,5 +255,9 @@ public final class Answer {
                 counters,
                 detailsAge.map(old -> new Details(
                         now.minus(old), shards, indices, new ClusterSettings(settings), disks, shutdowns, took))));
+    }
+
+    public static boolean isSameShard(ShardCopy one, ShardCopy other) {
+        return one.shard() == other.shard() && one.index().equals(other.index());
     }
 }

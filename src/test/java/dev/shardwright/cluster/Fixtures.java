@@ -1,5 +1,8 @@
 package dev.shardwright.cluster;
 
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ElasticCluster;
@@ -215,7 +218,7 @@ public final class Fixtures {
                 committed,
                 nodes.stream().findFirst(),
                 nodes.stream()
-                        .map(n -> new Node(n, "id-" + n, Optional.of("8.19.21"), roles(n)))
+                        .map(n -> new Node(n, "id-" + n, Optional.of("8.19.21"), roles(n), Map.of()))
                         .toList(),
                 new Votes(List.of(), List.of()),
                 new ClusterHealth(clusterName, status, false, nodes.size(), nodes.size(), 10, 0, 1, lacking, 0, 0),
@@ -229,5 +232,10 @@ public final class Fixtures {
     /** All and one more. */
     public static List<String> and(List<String> all, String more) {
         return Stream.concat(all.stream(), Stream.of(more)).toList();
+    }
+
+    /** The revision for the spec, without secure settings. */
+    public static Revision revision(ElasticCluster cluster, NodePool pool, Optional<PodTemplateSpec> frozen) {
+        return Revision.of(cluster, pool, OptionalInt.empty(), ElasticClusterSpec.REGISTRY, hash -> frozen);
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -36,8 +37,8 @@ class LoadBalancerNamesTest {
         ElasticCluster more = LoadBalancerNames.in(cluster, Optional.of(SERVICE));
         assertThat(more.getSpec().http().tls().subjectAltNames())
                 .containsExactly("search.example.org", "a1.elb.example.com", "203.0.113.9");
-        assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst()).revision())
-                .isEqualTo(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst())
+        assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst(), OptionalInt.empty()).revision())
+                .isEqualTo(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
                         .revision());
     }
 

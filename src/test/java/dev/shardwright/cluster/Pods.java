@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.OptionalInt;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -32,7 +33,7 @@ public final class Pods {
                 ordinal,
                 cluster.getSpec()
                         .pool(pool)
-                        .map(p -> PodInputs.of(cluster, p).revision())
+                        .map(p -> PodInputs.of(cluster, p, OptionalInt.empty()).revision())
                         .orElse("gone"));
     }
 

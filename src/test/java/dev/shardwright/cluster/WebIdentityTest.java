@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -118,7 +119,7 @@ class WebIdentityTest {
                             volumes: [{name: v, emptyDir: {}}]
                         """),
                 List.of(repository("s3", "{type: WebIdentity, roleArn: 'arn:aws:iam::111122223333:role/r'}")));
-        assertThat(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst())
+        assertThat(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
                         .revision())
                 .isEqualTo("5b4ce3469a");
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -59,8 +60,8 @@ class HttpElasticsearchTest {
             assertThat(view.masterNodeName()).contains("search-master-0");
             assertThat(view.nodes())
                     .containsExactly(
-                            new NodeView("n2", "e2", "search-data-0", List.of("data", "ingest")),
-                            new NodeView("n1", "e1", "search-master-0", List.of("master")));
+                            new NodeView("n2", "e2", "search-data-0", List.of("data", "ingest"), Map.of()),
+                            new NodeView("n1", "e1", "search-master-0", List.of("master"), Map.of()));
             assertThat(view.votingConfigNodeIds()).containsExactly("n1");
             assertThat(view.votingExclusions()).containsExactly(new VotingExclusion("n3", "search-master-1"));
 

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation;
 
+import java.util.OptionalInt;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePool;
@@ -94,7 +95,7 @@ final class Convergence {
                 .collect(Collectors.toSet());
         lack(!sets.equals(pools), "StatefulSets are " + sets + ", pools " + pools);
         wanted.forEach((node, pool) -> {
-            String revision = PodInputs.of(world.resource().live(), pool).revision();
+            String revision = PodInputs.of(world.resource().live(), pool, OptionalInt.empty()).revision();
             Optional<String> runs = world.store()
                     .get(Pod.class, node)
                     .map(p -> p.getMetadata().getAnnotations().get(Labels.REVISION));

@@ -95,10 +95,6 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
             attributes = Map.copyOf(attributes);
         }
 
-        /** A node that did not report its attributes. */
-        public Node(String name, String id, Optional<String> version, List<String> roles) {
-            this(name, id, version, roles, Map.of());
-        }
 
         /** The UID of its pod; empty if it did not report one. */
         public Optional<String> podUid() {
@@ -145,16 +141,6 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
             disks = Map.copyOf(disks);
         }
 
-        /** Details whose reading took no time. */
-        public Details(
-                Instant at,
-                List<ShardCopy> shards,
-                Map<String, IndexInfo> indices,
-                ClusterSettings settings,
-                Map<String, NodeDisk> disks,
-                Shutdowns shutdowns) {
-            this(at, shards, indices, settings, disks, shutdowns, Duration.ZERO);
-        }
 
         /** All values except those that change continuously: times, sizes, free space. */
         private List<Object> meaning() {

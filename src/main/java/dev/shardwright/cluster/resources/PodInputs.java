@@ -41,10 +41,6 @@ public record PodInputs(
         List<String> plugins,
         PodUser podUser) {
 
-    /** The settings for the pods of a pool, without secure settings. */
-    public static PodInputs of(ElasticCluster cluster, NodePool pool) {
-        return of(cluster, pool, OptionalInt.empty());
-    }
 
     /**
      * The settings for the pods of a pool.

@@ -24,10 +24,6 @@ import java.util.stream.Collectors;
 public record Revision(String hash, PodTemplateSpec template) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The revision for the spec, without secure settings. */
-    public static Revision of(ElasticCluster cluster, NodePool pool, Optional<PodTemplateSpec> frozen) {
-        return of(cluster, pool, OptionalInt.empty(), ElasticClusterSpec.REGISTRY, hash -> frozen);
-    }
 
     /**
      * The revision for the spec and this generation of secure settings: the stored one, or else a new one.

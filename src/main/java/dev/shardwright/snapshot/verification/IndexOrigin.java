@@ -30,10 +30,6 @@ public record IndexOrigin(
         allocation = allocation == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(allocation));
     }
 
-    /** An index without aliases and allocation filters. */
-    public IndexOrigin(int created, String policy) {
-        this(created, policy, Map.of(), Map.of(), null);
-    }
 
     /**
      * The origin of an index.

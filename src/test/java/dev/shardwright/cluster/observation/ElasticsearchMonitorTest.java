@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -59,8 +60,8 @@ class ElasticsearchMonitorTest {
         assertThat(known.masterNode()).contains("m-0");
         assertThat(known.nodes())
                 .containsExactly(
-                        new Node("d-0", "id-d-0", Optional.of("8.19.21"), List.of("data")),
-                        new Node("m-0", "id-m-0", Optional.of("8.19.21"), List.of("master")));
+                        new Node("d-0", "id-d-0", Optional.of("8.19.21"), List.of("data"), Map.of()),
+                        new Node("m-0", "id-m-0", Optional.of("8.19.21"), List.of("master"), Map.of()));
         assertThat(known.health().status()).isEqualTo(ClusterHealth.Status.GREEN);
         assertThat(news).containsExactly(ES);
     }

@@ -180,7 +180,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     }
 
     static NodeView node(String name, String process, String role) {
-        return new NodeView("id-" + name, process, name, List.of(role));
+        return new NodeView("id-" + name, process, name, List.of(role), Map.of());
     }
 
     static void hang(CountDownLatch released) {

@@ -274,7 +274,7 @@ class KubernetesActionPlannerTest {
     }
 
     private static Revision revision(ElasticCluster of, String pool) {
-        return Revision.of(of, of.getSpec().pool(pool).orElseThrow(), Optional.empty());
+        return Fixtures.revision(of, of.getSpec().pool(pool).orElseThrow(), Optional.empty());
     }
 
     private static List<KubernetesAction> effects(ElasticCluster of, World world) {

@@ -186,7 +186,7 @@ class PlannerInvariantsTest {
             if (touched && !single) {
                 assertThat(copies)
                         .as(where)
-                        .anyMatch(c -> c.isOfSameShard(copy)
+                        .anyMatch(c -> Answer.isSameShard(c, copy)
                                 && c.state() == ShardCopy.State.STARTED
                                 && !down.contains(c.node().orElse("")));
             }
@@ -196,7 +196,7 @@ class PlannerInvariantsTest {
     private static void assertHoldersStayApart(Made made, List<NodePlan> restarted, Supplier<String> where) {
         for (ShardCopy copy : made.copies()) {
             Set<String> holders = made.copies().stream()
-                    .filter(copy::isOfSameShard)
+                    .filter(other -> Answer.isSameShard(copy, other))
                     .flatMap(c -> names(restarted).stream().filter(c::isOn))
                     .collect(Collectors.toSet());
             assertThat(holders).as(where).hasSizeLessThanOrEqualTo(1);

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -51,6 +52,6 @@ class QuantityNotationTest {
     }
 
     private static String digest(ElasticCluster cluster) {
-        return PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst()).revision();
+        return PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty()).revision();
     }
 }

@@ -189,7 +189,7 @@ class DesiredObjectsTest {
         all.add(ConfigMaps.bootstrap(labelled, List.of()));
         all.add(ConfigMaps.zones(labelled, Map.of()));
         NodePool pool = labelled.getSpec().pool("data").orElseThrow();
-        all.add(Revision.of(labelled, pool, Optional.empty()).asRecord(labelled, "data"));
+        all.add(Fixtures.revision(labelled, pool, Optional.empty()).asRecord(labelled, "data"));
         assertThat(all).hasSizeGreaterThan(11).allSatisfy(object -> {
             assertThat(object.getMetadata().getLabels())
                     .containsEntry("team", "search")
@@ -208,7 +208,7 @@ class DesiredObjectsTest {
         assertThat(digest).isEqualTo(Digest.of(nodes));
         StatefulSet set = statefulSet(cluster, "data", 2, Optional.empty());
         assertThat(set.getMetadata().getAnnotations()).containsOnlyKeys(Labels.REVISION);
-        Revision revision = Revision.of(cluster, cluster.getSpec().pool("data").orElseThrow(), Optional.empty());
+        Revision revision = Fixtures.revision(cluster, cluster.getSpec().pool("data").orElseThrow(), Optional.empty());
         assertThat(set.getSpec().getTemplate()).isEqualTo(revision.template());
     }
 
@@ -263,6 +263,6 @@ class DesiredObjectsTest {
             ElasticCluster of, String pool, int replicas, Optional<StatefulSet> existing) {
         NodePool wanted = of.getSpec().pool(pool).orElseThrow();
         return PoolStatefulSet.of(
-                of, wanted, Revision.of(of, wanted, Optional.empty()), replicas, Optional.empty(), existing);
+                of, wanted, Fixtures.revision(of, wanted, Optional.empty()), replicas, Optional.empty(), existing);
     }
 }

@@ -19,7 +19,7 @@ class PoolStatefulSetTest {
 
     private static StatefulSet data(ElasticCluster of, int replicas, Optional<Integer> asleep) {
         NodePool pool = of.getSpec().pool("data").orElseThrow();
-        Revision revision = Revision.of(of, pool, Optional.empty());
+        Revision revision = Fixtures.revision(of, pool, Optional.empty());
         return PoolStatefulSet.of(of, pool, revision, replicas, asleep, Optional.empty());
     }
 
@@ -57,7 +57,7 @@ class PoolStatefulSetTest {
         ElasticCluster bigger = Fixtures.cluster(Fixtures.SPEC.replace("1Gi", "5Gi"));
         NodePool pool = bigger.getSpec().pool("data").orElseThrow();
         StatefulSet applied = PoolStatefulSet.of(
-                bigger, pool, Revision.of(bigger, pool, Optional.empty()), 2, Optional.empty(), Optional.of(awake));
+                bigger, pool, Fixtures.revision(bigger, pool, Optional.empty()), 2, Optional.empty(), Optional.of(awake));
         assertThat(applied.getSpec().getVolumeClaimTemplates())
                 .isEqualTo(awake.getSpec().getVolumeClaimTemplates());
     }

@@ -43,7 +43,7 @@ class ProtectedPodFieldsTest {
     void restIsTheUsers(String podTemplate) {
         assertThat(changes(podTemplate)).isEmpty();
         ElasticCluster cluster = Fixtures.clusterOfPool("podTemplate: " + podTemplate);
-        assertThat(Revision.of(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
+        assertThat(Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
                         .template()
                         .getSpec()
                         .getContainers()
@@ -150,7 +150,7 @@ class ProtectedPodFieldsTest {
     @Test
     void templateCopiedFromTheStatefulSetNamesTheLinesToRemove() {
         ElasticCluster cluster = Fixtures.clusterOfPool("");
-        PodTemplateSpec template = Revision.of(
+        PodTemplateSpec template = Fixtures.revision(
                         cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
                 .template();
         assertThat(changes(Serialization.asJson(template)))
@@ -166,7 +166,7 @@ class ProtectedPodFieldsTest {
         ElasticCluster cluster =
                 Fixtures.clusterOfPool("podTemplate: {metadata: {labels: {shardwright.dev/pool: x, a: b},"
                         + " annotations: {shardwright.dev/revision: x}}}");
-        Revision revision = Revision.of(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty());
+        Revision revision = Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty());
         assertThat(revision.template().getMetadata().getLabels())
                 .containsEntry(Labels.POOL, "all")
                 .containsEntry("a", "b");

@@ -48,9 +48,9 @@ class RevisionTest {
                 .withTerminationGracePeriodSeconds(77L)
                 .endSpec()
                 .build();
-        Revision read = Revision.of(cluster, pool, Optional.of(earlier));
+        Revision read = Fixtures.revision(cluster, pool, Optional.of(earlier));
         assertThat(read.hash())
-                .isEqualTo(Revision.of(cluster, pool, Optional.empty()).hash());
+                .isEqualTo(Fixtures.revision(cluster, pool, Optional.empty()).hash());
         assertThat(read.template()).isEqualTo(earlier);
     }
 
@@ -62,11 +62,11 @@ class RevisionTest {
                 resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory: 1Gi}}
                 """);
         NodePool pool = cluster.getSpec().nodePools().getFirst();
-        Revision made = Revision.of(cluster, pool, Optional.empty());
+        Revision made = Fixtures.revision(cluster, pool, Optional.empty());
         ControllerRevision record = made.asRecord(cluster, pool.name());
         ObjectMapper json = new ObjectMapper();
         ControllerRevision stored = json.readValue(json.writeValueAsString(record), ControllerRevision.class);
-        Revision read = Revision.of(cluster, pool, Revision.template(stored));
+        Revision read = Fixtures.revision(cluster, pool, Revision.template(stored));
         assertThat(read).isEqualTo(made);
         assertThat(json.writeValueAsString(read.asRecord(cluster, pool.name())))
                 .isEqualTo(json.writeValueAsString(record));
@@ -228,7 +228,7 @@ class RevisionTest {
     }
 
     private static String hash(String pool, ElasticCluster cluster) {
-        return PodInputs.of(cluster, cluster.getSpec().pool(pool).orElseThrow()).revision();
+        return PodInputs.of(cluster, cluster.getSpec().pool(pool).orElseThrow(), OptionalInt.empty()).revision();
     }
 
     @Test
@@ -240,7 +240,7 @@ class RevisionTest {
         assertThat(images(Fixtures.clusterWith("image: my/elasticsearch:8.19.21"), Optional.empty()))
                 .containsOnly("my/elasticsearch:8.19.21");
         NodePool pool = cluster.getSpec().nodePools().getFirst();
-        Revision earlier = Revision.of(cluster, pool, Optional.empty());
+        Revision earlier = Fixtures.revision(cluster, pool, Optional.empty());
         assertThat(images(cluster, Optional.of(earlier.template())))
                 .containsOnly("docker.elastic.co/elasticsearch/elasticsearch:8.19.21");
     }
@@ -250,7 +250,7 @@ class RevisionTest {
     void pullSecretsAndPriorityClassReachThePod() {
         ElasticCluster cluster = Fixtures.clusterOfPool(
                 "podTemplate: {spec: {priorityClassName: databases," + " imagePullSecrets: [{name: registry}]}}");
-        PodTemplateSpec template = Revision.of(
+        PodTemplateSpec template = Fixtures.revision(
                         cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
                 .template();
         assertThat(template.getSpec().getPriorityClassName()).isEqualTo("databases");

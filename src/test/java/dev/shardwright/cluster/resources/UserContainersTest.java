@@ -48,7 +48,7 @@ class UserContainersTest {
 
     private static PodSpec pod(String poolFields) {
         ElasticCluster cluster = Fixtures.clusterOfPool(poolFields);
-        return Revision.of(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
+        return Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
                 .template()
                 .getSpec();
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 /** Makes the pass that the operator runs: the real one, or one with rules turned off, to see that this is noticed. */
 public interface PassMaker {
     /** The pass as it is. */
-    PassMaker REAL = Reconciliation::new;
+    PassMaker REAL = without(Set.of());
 
     /** A pass for which rules are out of force. */
     static PassMaker without(Set<NodeRule> rules) {

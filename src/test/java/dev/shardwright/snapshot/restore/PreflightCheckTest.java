@@ -264,7 +264,7 @@ class PreflightCheckTest {
     // ---- index lifecycle policies
 
     private static Counts of(int created, String policy) {
-        IndexCount a = Scenes.exactly(3).from(new IndexOrigin(created, policy));
+        IndexCount a = Scenes.exactly(3).from(new IndexOrigin(created, policy, Map.of(), Map.of(), null));
         return new Counts("s", List.of(), Map.of("a", a, "b", Scenes.exactly(5)));
     }
 
@@ -516,7 +516,7 @@ class PreflightCheckTest {
         List<String> notes = check(
                         Views.restore("lifecyclePolicies: Keep"),
                         FINE,
-                        Optional.of(from(new IndexOrigin(8_190_299, "logs-90d"))))
+                        Optional.of(from(new IndexOrigin(8_190_299, "logs-90d", Map.of(), Map.of(), null))))
                 .preflight()
                 .notes();
         assertThat(notes)
