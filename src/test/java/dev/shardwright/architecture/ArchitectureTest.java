@@ -1,7 +1,10 @@
 package dev.shardwright.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -13,6 +16,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -20,30 +24,35 @@ import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The plan and the desired objects are pure: the same input, the same result, a million times in a test. */
+/** Checks the layers in docs/architecture.md, and that plans, rules and desired objects are pure functions. */
 @AnalyzeClasses(packages = "dev.shardwright", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    private static final String[] PURE = {
-        "dev.shardwright.capacity..",
-        "dev.shardwright.cluster.plan..",
-        "dev.shardwright.cluster.autoscaling..",
-        "dev.shardwright.cluster.resources..",
-        "dev.shardwright.kibana.plan..",
-        "dev.shardwright.kibana.resources.."
-    };
+    /** Workflows have no package for their decisions: these classes are next to them. */
+    private static final String DECISIONS_OF_WORKFLOWS =
+            "dev[.]shardwright[.](snapshot|lifecycle)[.].*(Plan|Rule|Report|PreflightCheck)([$].*)?";
+
+    private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
+                    "dev.shardwright..plan..",
+                    "dev.shardwright..resources..",
+                    "dev.shardwright.capacity..",
+                    "dev.shardwright.cluster.autoscaling..")
+            .or(nameMatching(DECISIONS_OF_WORKFLOWS));
 
     @ArchTest
     static final ArchRule pureCodeKnowsNoClient = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                             "io.fabric8.kubernetes.client..",
                             "io.javaoperatorsdk..",
                             "org.apache.hc..",
+                            "co.elastic..",
+                            "dev.shardwright.workflow..",
                             "java.net..",
                             "jakarta..",
                             "io.quarkus..")
+                    .or(nameMatching(
+                            "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References)"))
                     .or(resideInAPackage("dev.shardwright.elasticsearch")
                             .and(DescribedPredicate.describe(
                                     "talk to Elasticsearch",
@@ -53,10 +62,10 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule pureCodeHasNoClockAndNoChance = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .should()
-            .accessTargetWhere(DescribedPredicate.describe("reads a clock or draws lots", ArchitectureTest::isImpure))
+            .accessTargetWhere(
+                    DescribedPredicate.describe("reads a clock or uses random numbers", ArchitectureTest::isImpure))
             .orShould()
             .dependOnClassesThat()
             .areAssignableTo(RandomGenerator.class)
@@ -110,6 +119,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule dependenciesRunDownwards = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
+            .ensureAllClassesAreContainedInArchitecture()
             .layer("operator")
             .definedBy("dev.shardwright.operator..")
             .layer("kibana")
@@ -157,6 +167,28 @@ class ArchitectureTest {
             .whereLayer("kubernetes")
             .mayOnlyBeAccessedByLayers(
                     "operator", "kibana", "lifecycle", "snapshot", "cluster", "workflow", "elasticsearch");
+
+    @ArchTest
+    static final ArchRule apiHasOnlyTypesOfResources = classes()
+            .that()
+            .resideInAPackage("dev.shardwright.api..")
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(
+                            "dev.shardwright.api..",
+                            "java.lang..",
+                            "java.util..",
+                            "com.fasterxml.jackson.annotation..",
+                            "io.fabric8..annotation..",
+                            "io.fabric8.kubernetes.api.model..")
+                    .or(equivalentTo(CustomResource.class)));
+
+    @ArchTest
+    static final ArchRule onlyTheClientSendsRequestsToElasticsearch = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.shardwright.elasticsearch")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("co.elastic..", "org.apache.hc..impl..");
 
     /** Commands start in a moment, because they start no framework. */
     @ArchTest
