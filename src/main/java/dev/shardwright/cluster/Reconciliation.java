@@ -9,7 +9,6 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.plan.QuantityNotation;
 import dev.shardwright.cluster.security.Credentials;
@@ -18,7 +17,6 @@ import dev.shardwright.kubernetes.ApplyFailure;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /** One reconcile of one cluster without the report: observe, plan, act. */
 public final class Reconciliation {
@@ -40,8 +38,6 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-
-    
     public Reconciliation(Observer observer, Keeper keeper, PlanExecutor actor, Planning planning) {
         this.observer = observer;
         this.keeper = keeper;

@@ -41,7 +41,6 @@ public record ClusterView(
             roles = roles.stream().sorted().toList();
             attributes = Map.copyOf(attributes);
         }
-
     }
 
     /**

@@ -1,10 +1,10 @@
 package dev.shardwright.elasticsearch;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A restore to start.

@@ -42,5 +42,4 @@ public record ShardCopy(
     public boolean isMoving() {
         return state == State.RELOCATING || state == State.INITIALIZING;
     }
-
 }

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -120,7 +119,6 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         write(resource, context, ConditionType.Reconciling, ConditionReason.InternalError, INTERNAL_ERROR);
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
-
 
     /** Reports an error that the framework does not see. Returns the pause before the next attempt. */
     public Duration report(R resource, Context<R> context, Throwable error) {

@@ -1,6 +1,5 @@
 package dev.shardwright.kubernetes;
 
-import dev.shardwright.api.Copies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;
@@ -171,7 +170,6 @@ public final class Labels {
         boolean wrapped = label.length() > 2 && label.length() != UUID_LENGTH;
         return wrapped ? label.substring(1, label.length() - 1) : label;
     }
-
 
     public static Optional<String> label(HasMetadata object, String name) {
         return Optional.ofNullable(object.getMetadata().getLabels()).map(labels -> labels.get(name));

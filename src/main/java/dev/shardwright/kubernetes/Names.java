@@ -1,6 +1,7 @@
 package dev.shardwright.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+
 /** The names of all objects that belong to a cluster. Users and other tools depend on them, so they never change. */
 public final class Names {
     /** The API group, and the prefix of every label and annotation. */

@@ -3,7 +3,6 @@ package dev.shardwright.lifecycle;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.LifecycleReason;
-import dev.shardwright.api.snapshot.ClusterRef;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
@@ -54,8 +53,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public Optional<String> changing(IndexLifecycle lifecycle) {
-        return directory.find(lifecycle)
-                .flatMap(ClusterDirectory.Entry::changing);
+        return directory.find(lifecycle).flatMap(ClusterDirectory.Entry::changing);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.shardwright.apiserver;
 
-import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -37,6 +36,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +63,9 @@ class E04OwnershipTest extends OperatorTest {
             for (String pool : List.of("master", "data")) {
                 NodePool spec = cluster.getSpec().pool(pool).orElseThrow();
                 String name = Revision.nameOf(
-                        cluster, pool, PodInputs.of(cluster, spec, OptionalInt.empty()).revision());
+                        cluster,
+                        pool,
+                        PodInputs.of(cluster, spec, OptionalInt.empty()).revision());
                 editor.resource(files(name, pool, bad.toString())).create();
                 ControllerRevision record = new ControllerRevisionBuilder()
                         .withMetadata(labelled(name, Map.of(Labels.REVISION_OF, pool)))

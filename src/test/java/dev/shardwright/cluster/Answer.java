@@ -136,7 +136,10 @@ public final class Answer {
     public Answer shards(String... lines) {
         shards = Shards.of(lines);
         for (ShardCopy copy : shards) {
-            int replicas = (int) shards.stream().filter(other -> isSameShard(copy, other)).count() - 1;
+            int replicas = (int) shards.stream()
+                            .filter(other -> isSameShard(copy, other))
+                            .count()
+                    - 1;
             Optional<IndexInfo> before = Optional.ofNullable(indices.get(copy.index()));
             indices.put(
                     copy.index(),

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -8,6 +7,7 @@ import dev.shardwright.cluster.resources.PodInputs;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,8 @@ class LoadBalancerNamesTest {
         ElasticCluster more = LoadBalancerNames.in(cluster, Optional.of(SERVICE));
         assertThat(more.getSpec().http().tls().subjectAltNames())
                 .containsExactly("search.example.org", "a1.elb.example.com", "203.0.113.9");
-        assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst(), OptionalInt.empty()).revision())
+        assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst(), OptionalInt.empty())
+                        .revision())
                 .isEqualTo(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
                         .revision());
     }

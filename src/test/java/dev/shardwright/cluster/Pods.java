@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.OptionalInt;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -15,6 +14,7 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** Pods as a kubelet reports them. Each method adds one thing to the status. */
 public final class Pods {

@@ -1,6 +1,5 @@
 package dev.shardwright.simulation;
 
-import java.util.OptionalInt;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePool;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -95,7 +95,8 @@ final class Convergence {
                 .collect(Collectors.toSet());
         lack(!sets.equals(pools), "StatefulSets are " + sets + ", pools " + pools);
         wanted.forEach((node, pool) -> {
-            String revision = PodInputs.of(world.resource().live(), pool, OptionalInt.empty()).revision();
+            String revision = PodInputs.of(world.resource().live(), pool, OptionalInt.empty())
+                    .revision();
             Optional<String> runs = world.store()
                     .get(Pod.class, node)
                     .map(p -> p.getMetadata().getAnnotations().get(Labels.REVISION));

@@ -1,10 +1,10 @@
 package dev.shardwright.api.snapshot;
 
-import io.fabric8.generator.annotation.Required;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Map;
@@ -134,8 +134,9 @@ public record SnapshotRepositorySpec(
             @Size(min = 3, max = 222)
             @ValidationRule(
                     value = "self.matches('^[a-z0-9][-a-z0-9._]*[a-z0-9]$')",
-                    message = "gcs.bucket must be only the name of the bucket, without gs:// and path: put the path into"
-                            + " basePath")
+                    message =
+                            "gcs.bucket must be only the name of the bucket, without gs:// and path: put the path into"
+                                    + " basePath")
             @JsonPropertyDescription("Name of the bucket. It must exist.")
             String bucket,
 
@@ -151,8 +152,9 @@ public record SnapshotRepositorySpec(
             @ValidationRule(
                     value = "self.matches('^[a-z0-9]([-_a-z0-9]*[a-z0-9])?$')",
                     message = "gcs.client must contain only lower-case letters, digits, - and _")
-            @JsonPropertyDescription("Name of the client in the keystore (gcs.client.<name>.credentials_file). Default: on"
-                    + " an ElasticCluster with credentialsSecretName the name of this resource, else default.")
+            @JsonPropertyDescription(
+                    "Name of the client in the keystore (gcs.client.<name>.credentials_file). Default: on"
+                            + " an ElasticCluster with credentialsSecretName the name of this resource, else default.")
             String client,
 
             @Size(min = 1, max = 253)
@@ -167,8 +169,9 @@ public record SnapshotRepositorySpec(
             @Size(min = 3, max = 63)
             @ValidationRule(
                     value = "self.matches('^[a-z0-9](-?[a-z0-9])*$')",
-                    message = "azure.container must be only the name of the container, without address and path: put the"
-                            + " path into basePath")
+                    message =
+                            "azure.container must be only the name of the container, without address and path: put the"
+                                    + " path into basePath")
             @JsonPropertyDescription("Name of the container. It must exist.")
             String container,
 
@@ -189,8 +192,9 @@ public record SnapshotRepositorySpec(
             String client,
 
             @Size(min = 1, max = 253)
-            @JsonPropertyDescription("Secret with the key account (the name of the storage account), and either key (its"
-                    + " access key) or sas_token. For an ElasticCluster, the operator adds them to the keystore of every"
-                    + " node. For an external cluster, its administrator must add them.")
+            @JsonPropertyDescription(
+                    "Secret with the key account (the name of the storage account), and either key (its"
+                            + " access key) or sas_token. For an ElasticCluster, the operator adds them to the keystore of every"
+                            + " node. For an external cluster, its administrator must add them.")
             String credentialsSecretName) {}
 }

@@ -149,8 +149,7 @@ public final class KubernetesActions {
             caches.remember((Class<T>) object.getClass(), patched, Optional.of(object));
             return List.of();
         } catch (KubernetesClientException e) {
-            return List.of(ApiErrors.failure(
-                    Names.withKind(object), e));
+            return List.of(ApiErrors.failure(Names.withKind(object), e));
         }
     }
 

@@ -95,7 +95,6 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
             attributes = Map.copyOf(attributes);
         }
 
-
         /** The UID of its pod; empty if it did not report one. */
         public Optional<String> podUid() {
             return Optional.ofNullable(attributes.get(NodeView.POD_ATTRIBUTE));
@@ -140,7 +139,6 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
             indices = Map.copyOf(indices);
             disks = Map.copyOf(disks);
         }
-
 
         /** All values except those that change continuously: times, sizes, free space. */
         private List<Object> meaning() {

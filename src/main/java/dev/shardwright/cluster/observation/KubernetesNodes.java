@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -133,7 +133,6 @@ public final class KubernetesNodes implements AutoCloseable {
             }
         });
     }
-
 
     private void notifyClusters(Predicate<String> changed) {
         Set<String> keys =

@@ -128,10 +128,7 @@ final class ClaimPlanner {
         Quantity now = VolumeClaims.requested(claim);
         boolean bound =
                 claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
-        Optional<NodePool> pool = situation
-                .cluster()
-                .getSpec()
-                .pool(Labels.pool(claim));
+        Optional<NodePool> pool = situation.cluster().getSpec().pool(Labels.pool(claim));
         return pool.filter(p -> grow && bound)
                 .map(p -> p.storage().size())
                 .filter(size -> Quantities.isMore(size, now.toString()))

@@ -19,13 +19,13 @@ final class MetadataPlanner {
                 .map(Names::withKind)
                 .collect(Collectors.toSet());
         return Stream.concat(s.seen().pods().stream(), s.seen().claims().stream())
-                .filter(object -> object.getMetadata().getDeletionTimestamp() == null && !busy.contains(Names.withKind(object)))
+                .filter(object ->
+                        object.getMetadata().getDeletionTimestamp() == null && !busy.contains(Names.withKind(object)))
                 .flatMap(object -> SpecMetadata.change(s.cluster(), object).stream()
                         .map(change -> new KubernetesAction.ChangeMetadata(object, change)))
                 .map(KubernetesAction.class::cast)
                 .toList();
     }
-
 
     private static Stream<HasMetadata> object(KubernetesAction action) {
         return switch (action) {

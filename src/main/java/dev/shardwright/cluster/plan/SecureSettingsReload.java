@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -41,7 +40,10 @@ public final class SecureSettingsReload {
     /** Whether a node is known to have them: it reported them, or its pod was created well after the change. */
     static boolean has(Pod pod, SecureSettingsChange change) {
         boolean young = Timestamps.created(pod).isAfter(change.at().plus(MARGIN));
-        return young || Labels.annotation(pod, Labels.LOADED_CHANGE).filter(change.mark()::equals).isPresent();
+        return young
+                || Labels.annotation(pod, Labels.LOADED_CHANGE)
+                        .filter(change.mark()::equals)
+                        .isPresent();
     }
 
     /** The times at which nodes that have not reloaded a change are overdue. */

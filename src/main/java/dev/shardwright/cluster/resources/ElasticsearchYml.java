@@ -1,25 +1,12 @@
 package dev.shardwright.cluster.resources;
 
-import static java.util.stream.Collectors.joining;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.api.NodeRole;
-import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
-import dev.shardwright.kubernetes.Names;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** The elasticsearch.yml of a pool: the entries of the user, then those of the operator, which the user cannot set. */
 final class ElasticsearchYml {
-    
-    
 
     private ElasticsearchYml() {}
 
@@ -33,10 +20,8 @@ final class ElasticsearchYml {
 
     /** The roles in a file that this class created; none if it is not valid. */
     static List<String> roles(String yml) {
-        return Settings.read(yml, OwnedSettings.ROLES, String[].class).map(roles -> List.of(roles)).orElse(List.of());
+        return Settings.read(yml, OwnedSettings.ROLES, String[].class)
+                .map(roles -> List.of(roles))
+                .orElse(List.of());
     }
-
-
-
-
 }

@@ -1,13 +1,13 @@
 package dev.shardwright.cluster.resources;
 
-import dev.shardwright.kubernetes.Names;
-import dev.shardwright.api.NodeRole;
-import dev.shardwright.api.NodePool;
-import dev.shardwright.api.MaxMapCount;
-import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.MaxMapCount;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodeRole;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.kubernetes.Names;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

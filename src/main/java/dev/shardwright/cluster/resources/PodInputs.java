@@ -41,7 +41,6 @@ public record PodInputs(
         List<String> plugins,
         PodUser podUser) {
 
-
     /**
      * The settings for the pods of a pool.
      *

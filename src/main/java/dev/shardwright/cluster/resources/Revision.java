@@ -2,7 +2,6 @@ package dev.shardwright.cluster.resources;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
  */
 public record Revision(String hash, PodTemplateSpec template) {
     private static final ObjectMapper JSON = new ObjectMapper();
-
 
     /**
      * The revision for the spec and this generation of secure settings: the stored one, or else a new one.

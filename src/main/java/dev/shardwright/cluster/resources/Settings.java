@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.resources;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.stream.Collectors;
-import java.util.Optional;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Entries of elasticsearch.yml or kibana.yml in flat form: a key with dots, and one value. */
 public final class Settings {

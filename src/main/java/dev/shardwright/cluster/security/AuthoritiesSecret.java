@@ -92,5 +92,4 @@ final class AuthoritiesSecret {
     private static boolean has(Secret secret, String prefix) {
         return secret.getData().keySet().stream().anyMatch(key -> key.startsWith(prefix));
     }
-
 }

@@ -1,8 +1,8 @@
 package dev.shardwright.elasticsearch.repository;
 
-import dev.shardwright.api.snapshot.SnapshotRepositorySpec.AzureLocation;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.AzureLocation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package dev.shardwright.elasticsearch.repository;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.shardwright.api.snapshot.SnapshotRepositorySpec.GcsLocation;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.GcsLocation;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -70,7 +70,10 @@ final class GcsRepository implements RepositoryType {
     public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         return Optional.ofNullable(repository.getSpec().gcs().credentialsSecretName())
                 .map(secret -> new ClientCredentials(
-                        "gcs.credentialsSecretName", secret, "gcs.client." + client(repository) + ".", credentialKeys()));
+                        "gcs.credentialsSecretName",
+                        secret,
+                        "gcs.client." + client(repository) + ".",
+                        credentialKeys()));
     }
 
     @Override

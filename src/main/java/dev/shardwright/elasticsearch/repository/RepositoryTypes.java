@@ -1,9 +1,9 @@
 package dev.shardwright.elasticsearch.repository;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** All types of snapshot repositories. */
 public final class RepositoryTypes {
@@ -32,6 +32,9 @@ public final class RepositoryTypes {
     /** Whether a keystore entry is one of the credentials of a client, which running nodes can reload. */
     public static boolean isReloadable(String setting) {
         Matcher parts = CLIENT_SETTING.matcher(setting);
-        return parts.matches() && ALL.stream().anyMatch(type -> type.name().equals(parts.group("type")) && type.credentialKeys().contains(parts.group("key")));
+        return parts.matches()
+                && ALL.stream()
+                        .anyMatch(type -> type.name().equals(parts.group("type"))
+                                && type.credentialKeys().contains(parts.group("key")));
     }
 }

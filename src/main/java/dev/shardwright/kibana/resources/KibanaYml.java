@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Creates kibana.yml, and reads what the operator needs from an existing one. */
 public final class KibanaYml {
@@ -80,7 +79,8 @@ public final class KibanaYml {
 
     /** The user in a file that this class created. */
     public static Optional<Login> login(String yml) {
-        return Settings.read(yml, USERNAME, String.class).flatMap(user -> Settings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
+        return Settings.read(yml, USERNAME, String.class)
+                .flatMap(user -> Settings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
     }
 
     /** The encryption keys in a file that this class created. */
@@ -89,6 +89,4 @@ public final class KibanaYml {
         KeysRule.NAMES.forEach(name -> Settings.read(yml, name, String.class).ifPresent(key -> keys.put(name, key)));
         return Optional.of(keys).filter(all -> all.size() == KeysRule.NAMES.size());
     }
-
-
 }

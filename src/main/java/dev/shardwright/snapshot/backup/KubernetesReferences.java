@@ -77,8 +77,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     }
 
     private Optional<ClusterDirectory.Entry> entry(Snapshot snapshot) {
-        return repository(snapshot)
-                .flatMap(clusters::find);
+        return repository(snapshot).flatMap(clusters::find);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.migration;
 
-import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Migration;
@@ -12,6 +11,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.repository.Readiness;
 import dev.shardwright.workflow.FailedException;
@@ -121,16 +121,17 @@ record CopyRound(Migration migration, References references) {
         if (succeeded.filter(c -> c.getStatus().equals("True")).isEmpty()) {
             throw new FailedException(
                     succeeded.<Reason>map(c -> c::getReason).orElse(SnapshotReason.Failed),
-                    Names.withKind(child) + ": " + succeeded.map(Condition::getMessage).orElse("no reason is known"));
+                    Names.withKind(child) + ": "
+                            + succeeded.map(Condition::getMessage).orElse("no reason is known"));
         }
     }
 
     private static WaitingException running(HasMetadata child, Optional<String> waitingFor) {
         return new WaitingException(
                 child instanceof Restore ? SnapshotReason.RestoreRuns : SnapshotReason.SnapshotRuns,
-                Names.withKind(child) + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
+                Names.withKind(child)
+                        + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
     }
-
 
     private boolean isOwn(HasMetadata child) {
         return Ownership.by(migration, child);

@@ -113,8 +113,7 @@ record TrafficSwitch(Migration migration) {
     }
 
     private static String label(Service service) {
-        return Labels.label(service, Labels.MIGRATION)
-                .orElse("");
+        return Labels.label(service, Labels.MIGRATION).orElse("");
     }
 
     private static Optional<String> flaw(String field, MigrationSide side) {

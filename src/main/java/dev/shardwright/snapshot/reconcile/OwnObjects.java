@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.reconcile;
 
-import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.KubernetesApi;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -41,7 +41,7 @@ public record OwnObjects(KubernetesApi api) {
     /** The message for an object that exists and does not belong to the resource. */
     public static String taken(HasMetadata object) {
         String kind = object.getMetadata().getOwnerReferences().getFirst().getKind();
-        return Names.withKind(object) + " already exists and does not belong to this "
-                + kind + ". The operator does not change it. Delete it, or give the " + kind + " another name";
+        return Names.withKind(object) + " already exists and does not belong to this " + kind
+                + ". The operator does not change it. Delete it, or give the " + kind + " another name";
     }
 }

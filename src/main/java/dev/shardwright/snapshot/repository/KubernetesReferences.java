@@ -75,7 +75,6 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
         return directory.find(repository).flatMap(ClusterDirectory.Entry::changing);
     }
 
-
     @Override
     public Optional<Secret> credentials(SnapshotRepository repository) {
         return credentialsName(repository)

@@ -1,7 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
@@ -15,15 +14,12 @@ import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Starts a restore in Elasticsearch once. Only the indices in the cluster show whether it has started. */
 record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
-    
 
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
     private static final Set<String> TEMPORARY = Set.of(
@@ -108,7 +104,8 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                         SnapshotReason.Refused,
                         "another client has created index " + index.name() + " since the check");
             });
-            return api.startRestore(record.place().repository(), record.place().snapshot(), NewRestore.of(spec, record.names()));
+            return api.startRestore(
+                    record.place().repository(), record.place().snapshot(), NewRestore.of(spec, record.names()));
         });
     }
 
@@ -128,5 +125,4 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                     failure + ErrorText.of(why) + (why.reason().contains("write index") ? aliases : ""));
         }
     }
-
 }

@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 

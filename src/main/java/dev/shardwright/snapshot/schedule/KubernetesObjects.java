@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -12,6 +11,7 @@ import dev.shardwright.kubernetes.ClientKubernetesApi;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.EventWriter;
 import dev.shardwright.kubernetes.KubernetesApi;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.StatusApply;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.clusters.RepositoryClusters;
@@ -90,19 +90,13 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
     public void create(SnapshotSchedule schedule, HasMetadata object) {
         HasMetadata created = api.create(object);
         caches.remember(created);
-        writeEvent(
-                schedule,
-                SnapshotReason.Created,
-                Names.withKind(created));
+        writeEvent(schedule, SnapshotReason.Created, Names.withKind(created));
     }
 
     @Override
     public void delete(SnapshotSchedule schedule, HasMetadata object, String why) {
         api.delete(object);
-        writeEvent(
-                schedule,
-                SnapshotReason.Deleted,
-                Names.withKind(object) + ": " + why);
+        writeEvent(schedule, SnapshotReason.Deleted, Names.withKind(object) + ": " + why);
     }
 
     private void writeEvent(SnapshotSchedule schedule, Reason reason, String message) {

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.kubernetes.Names;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -9,6 +8,7 @@ import dev.shardwright.api.snapshot.ClusterRef;
 import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.PodTemplateResources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -78,7 +78,8 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         }
         for (Optional<? extends HasMetadata> object : List.of(cluster(view), repository(view))) {
             if (object.isPresent() && own(view, object).isEmpty()) {
-                return Optional.of("the drill did not create " + Names.withKind(object.get()) + ", and needs this name: rename it or this schedule");
+                return Optional.of("the drill did not create " + Names.withKind(object.get())
+                        + ", and needs this name: rename it or this schedule");
             }
         }
         if (view.repository().isEmpty()) {

@@ -30,7 +30,6 @@ public record IndexOrigin(
         allocation = allocation == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(allocation));
     }
 
-
     /**
      * The origin of an index.
      *

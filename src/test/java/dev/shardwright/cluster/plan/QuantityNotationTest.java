@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.plan;
 
-import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.resources.PodInputs;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +52,7 @@ class QuantityNotationTest {
     }
 
     private static String digest(ElasticCluster cluster) {
-        return PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty()).revision();
+        return PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
+                .revision();
     }
 }

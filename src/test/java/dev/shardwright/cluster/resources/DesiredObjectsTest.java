@@ -208,7 +208,8 @@ class DesiredObjectsTest {
         assertThat(digest).isEqualTo(Digest.of(nodes));
         StatefulSet set = statefulSet(cluster, "data", 2, Optional.empty());
         assertThat(set.getMetadata().getAnnotations()).containsOnlyKeys(Labels.REVISION);
-        Revision revision = Fixtures.revision(cluster, cluster.getSpec().pool("data").orElseThrow(), Optional.empty());
+        Revision revision =
+                Fixtures.revision(cluster, cluster.getSpec().pool("data").orElseThrow(), Optional.empty());
         assertThat(set.getSpec().getTemplate()).isEqualTo(revision.template());
     }
 

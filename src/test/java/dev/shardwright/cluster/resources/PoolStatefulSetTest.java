@@ -57,7 +57,12 @@ class PoolStatefulSetTest {
         ElasticCluster bigger = Fixtures.cluster(Fixtures.SPEC.replace("1Gi", "5Gi"));
         NodePool pool = bigger.getSpec().pool("data").orElseThrow();
         StatefulSet applied = PoolStatefulSet.of(
-                bigger, pool, Fixtures.revision(bigger, pool, Optional.empty()), 2, Optional.empty(), Optional.of(awake));
+                bigger,
+                pool,
+                Fixtures.revision(bigger, pool, Optional.empty()),
+                2,
+                Optional.empty(),
+                Optional.of(awake));
         assertThat(applied.getSpec().getVolumeClaimTemplates())
                 .isEqualTo(awake.getSpec().getVolumeClaimTemplates());
     }

@@ -166,7 +166,8 @@ class ProtectedPodFieldsTest {
         ElasticCluster cluster =
                 Fixtures.clusterOfPool("podTemplate: {metadata: {labels: {shardwright.dev/pool: x, a: b},"
                         + " annotations: {shardwright.dev/revision: x}}}");
-        Revision revision = Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty());
+        Revision revision =
+                Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty());
         assertThat(revision.template().getMetadata().getLabels())
                 .containsEntry(Labels.POOL, "all")
                 .containsEntry("a", "b");

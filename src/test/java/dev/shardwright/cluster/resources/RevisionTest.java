@@ -228,7 +228,8 @@ class RevisionTest {
     }
 
     private static String hash(String pool, ElasticCluster cluster) {
-        return PodInputs.of(cluster, cluster.getSpec().pool(pool).orElseThrow(), OptionalInt.empty()).revision();
+        return PodInputs.of(cluster, cluster.getSpec().pool(pool).orElseThrow(), OptionalInt.empty())
+                .revision();
     }
 
     @Test
