@@ -54,7 +54,7 @@ public record Autoscaling(
         @Size(max = 16)
         @ValidationRule(
                 value = Autoscaling.DURATION,
-                message = "autoscaling.scaleUpCooldown: " + Autoscaling.DURATION_TOLD)
+                message = "autoscaling.scaleUpCooldown: " + Autoscaling.DURATION_MESSAGE)
         @JsonPropertyDescription(
                 "Shortest time between a change of size and the next increase, for example 90s or 5m. Default 5m.")
         String scaleUpCooldown,
@@ -62,7 +62,7 @@ public record Autoscaling(
         @Size(max = 16)
         @ValidationRule(
                 value = Autoscaling.DURATION,
-                message = "autoscaling.scaleDownCooldown: " + Autoscaling.DURATION_TOLD)
+                message = "autoscaling.scaleDownCooldown: " + Autoscaling.DURATION_MESSAGE)
         @JsonPropertyDescription("A node is removed when one node fewer has been enough for this long, for example"
                 + " 1h30m. Default 1h.")
         String scaleDownCooldown) {
@@ -74,7 +74,7 @@ public record Autoscaling(
     static final String DURATION =
             "self.matches('^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$') && duration(self) >= duration('10s')";
 
-    static final String DURATION_TOLD = "use hours, minutes and seconds, at least 10s, for example 90s, 5m or 1h30m";
+    static final String DURATION_MESSAGE = "use hours, minutes and seconds, at least 10s, for example 90s, 5m or 1h30m";
 
     public Autoscaling {
         diskPercent = diskPercent == null ? 75 : diskPercent;

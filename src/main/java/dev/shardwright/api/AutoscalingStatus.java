@@ -43,7 +43,7 @@ public record AutoscalingStatus(
     }
 
     /** Whether both are equal except for the measurements, which change continuously. */
-    public boolean saysTheSameAs(AutoscalingStatus other) {
+    public boolean meansTheSameAs(AutoscalingStatus other) {
         return withoutFigures().equals(other.withoutFigures());
     }
 

@@ -31,11 +31,11 @@ public enum NodeRole {
     TRANSFORM;
 
     /** The name of the role in elasticsearch.yml. */
-    public String word() {
+    public String elasticsearchName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     public boolean holdsShards() {
-        return this == DATA || word().startsWith("data_");
+        return this == DATA || elasticsearchName().startsWith("data_");
     }
 }

@@ -15,11 +15,11 @@ import java.util.Set;
 /**
  * The result of the check whether Elasticsearch can use a certificate from a user.
  *
- * @param lasting the first flaw that does not depend on the time; empty if there is none
+ * @param permanent the first flaw that does not depend on the time; empty if there is none
  * @param begins when all certificates of the chain are valid
  * @param ends when the first of them expires
  */
-public record SuppliedCertificate(Optional<Flaw> lasting, Instant begins, Instant ends) {
+public record SuppliedCertificate(Optional<Flaw> permanent, Instant begins, Instant ends) {
     /** The PEM block types that Elasticsearch accepts at the beginning of a key file. */
     private static final Set<String> KEY_FORMS = Set.of(
             "-----BEGIN PRIVATE KEY-----",
@@ -41,14 +41,14 @@ public record SuppliedCertificate(Optional<Flaw> lasting, Instant begins, Instan
         NOT_YET_VALID("a certificate in tls.crt is not valid yet"),
         EXPIRED("a certificate in tls.crt has expired");
 
-        private final String words;
+        private final String message;
 
-        Flaw(String words) {
-            this.words = words;
+        Flaw(String message) {
+            this.message = message;
         }
 
-        public String words() {
-            return words;
+        public String message() {
+            return message;
         }
     }
 
@@ -61,27 +61,27 @@ public record SuppliedCertificate(Optional<Flaw> lasting, Instant begins, Instan
     public static SuppliedCertificate of(
             Optional<String> chainPem, Optional<String> keyPem, Optional<String> authorityPem) {
         if (chainPem.isEmpty()) {
-            return flawed(Flaw.CERTIFICATE_MISSING);
+            return invalid(Flaw.CERTIFICATE_MISSING);
         }
         if (keyPem.isEmpty()) {
-            return flawed(Flaw.KEY_MISSING);
+            return invalid(Flaw.KEY_MISSING);
         }
         List<X509Certificate> chain = certificates(chainPem.get());
         if (chain.isEmpty()) {
-            return flawed(Flaw.CERTIFICATE_UNREADABLE);
+            return invalid(Flaw.CERTIFICATE_UNREADABLE);
         }
         if (!isChain(chain)) {
-            return flawed(Flaw.CHAIN_BROKEN);
+            return invalid(Flaw.CHAIN_BROKEN);
         }
         Optional<PrivateKey> key = key(keyPem.get());
         if (key.isEmpty()) {
-            return flawed(Flaw.KEY_UNREADABLE);
+            return invalid(Flaw.KEY_UNREADABLE);
         }
         if (!Keys.match(key.get(), chain.getFirst().getPublicKey())) {
-            return flawed(Flaw.KEY_MISMATCH);
+            return invalid(Flaw.KEY_MISMATCH);
         }
         if (authorityPem.filter(pem -> certificates(pem).isEmpty()).isPresent()) {
-            return flawed(Flaw.AUTHORITY_UNREADABLE);
+            return invalid(Flaw.AUTHORITY_UNREADABLE);
         }
         return new SuppliedCertificate(
                 Optional.empty(),
@@ -91,14 +91,14 @@ public record SuppliedCertificate(Optional<Flaw> lasting, Instant begins, Instan
                         chain.stream().map(c -> c.getNotAfter().toInstant()).toList()));
     }
 
-    private static SuppliedCertificate flawed(Flaw flaw) {
-        return new SuppliedCertificate(Optional.of(flaw), Instant.MAX, Instant.MIN);
+    private static SuppliedCertificate invalid(Flaw problem) {
+        return new SuppliedCertificate(Optional.of(problem), Instant.MAX, Instant.MIN);
     }
 
     /** The first flaw, in the order of {@link CredentialsError}; empty if there is none. */
-    public Optional<Flaw> flaw(Instant now) {
-        if (lasting.isPresent()) {
-            return lasting;
+    public Optional<Flaw> problem(Instant now) {
+        if (permanent.isPresent()) {
+            return permanent;
         }
         if (begins.isAfter(now.plus(CertificateBuilder.CLOCK_SKEW))) {
             return Optional.of(Flaw.NOT_YET_VALID);

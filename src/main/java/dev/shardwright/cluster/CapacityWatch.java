@@ -54,7 +54,7 @@ final class CapacityWatch {
     Optional<CapacityRisk> of(ElasticCluster cluster, Observation seen, Plan plan, Instant now) {
         ResourceID id = ResourceID.fromResource(cluster);
         Optional<Assessment> before = Optional.ofNullable(last.get(id));
-        if (plan.isSettled() && !plan.isAsleep()) {
+        if (plan.isSettled() && !plan.isHibernated()) {
             UsableFacts.of(seen, plan.bootstrap(), now)
                     .filter(known -> before.filter(b -> read(known).isBefore(b.at().plus(BETWEEN)))
                             .isEmpty())

@@ -44,7 +44,7 @@ final class ClusterWatches {
     private final Optional<SecureSettingsLoader> loader;
     private final Children children;
     private final ClusterDirectory directory;
-    private final DiskPollPolicy readingPace = new DiskPollPolicy();
+    private final DiskPollPolicy diskPolls = new DiskPollPolicy();
 
     /**
      * Creates an object that watches nothing yet.
@@ -69,7 +69,7 @@ final class ClusterWatches {
 
     /** Updates the background work after a reconcile. Returns the time until more must be read, if that is known. */
     Optional<Duration> follow(ElasticCluster cluster, ReconcileResult result) {
-        Optional<Duration> reading = readingPace.until(ResourceID.fromResource(cluster), result);
+        Optional<Duration> reading = diskPolls.until(ResourceID.fromResource(cluster), result);
         followElasticsearch(cluster, result, reading);
         followCertificates(cluster, result);
         loader.ifPresent(l -> loadSecureSettings(l, cluster, result));
@@ -92,7 +92,7 @@ final class ClusterWatches {
     }
 
     void forget(ResourceID id) {
-        readingPace.forget(id);
+        diskPolls.forget(id);
         monitor.forget(id);
         certificates.forget(id);
         upgrades.forget(id);
@@ -111,11 +111,11 @@ final class ClusterWatches {
                     new ClusterDirectory.Entry(
                             cluster.getMetadata().getUid(),
                             result.plan().bootstrap().uuid(),
-                            keepers(result.seen().elasticsearch()),
+                            masterAndDataNodes(result.seen().elasticsearch()),
                             changing(result.plan()),
                             target));
             monitor.watch(
-                    id, target, reading.filter(Duration::isZero).isPresent() ? Interest.CHANGING : result.interest());
+                    id, target, reading.filter(Duration::isZero).isPresent() ? Interest.CHANGING : result.pollMode());
         }
     }
 
@@ -135,7 +135,7 @@ final class ClusterWatches {
     }
 
     /** The nodes that store the cluster state or shards. A repository must work on all of them. */
-    private static Set<String> keepers(ElasticsearchFacts facts) {
+    private static Set<String> masterAndDataNodes(ElasticsearchFacts facts) {
         return facts.known().stream()
                 .flatMap(known -> known.nodes().stream())
                 .filter(node -> node.roles().contains("master") || Roles.holdShards(node.roles()))
@@ -183,9 +183,9 @@ final class ClusterWatches {
                 node -> ask(target, client -> client.reloadSecureSettings(node)));
     }
 
-    private static <T> Reply<T> ask(Target target, Function<HttpElasticsearch, Reply<T>> question) {
+    private static <T> Reply<T> ask(Target target, Function<HttpElasticsearch, Reply<T>> query) {
         try (HttpElasticsearch client = new HttpElasticsearch(target)) {
-            return question.apply(client);
+            return query.apply(client);
         }
     }
 }

@@ -58,12 +58,12 @@ public final class DiskPollPolicy {
         if (Autoscaler.needsReadings(report.cluster(), report.plan())) {
             return Optional.of(FOR_AUTOSCALING);
         }
-        if (report.seen().elasticsearch().trouble().isPresent()) {
+        if (report.seen().elasticsearch().pollFailure().isPresent()) {
             lastFailure.put(id, report.now());
             return Optional.empty();
         }
-        if (report.interest() != Interest.STEADY
-                || report.plan().isAsleep()
+        if (report.pollMode() != Interest.STEADY
+                || report.plan().isHibernated()
                 || report.seen().elasticsearch().known().isEmpty()) {
             return Optional.empty();
         }

@@ -95,10 +95,10 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final ElasticsearchMonitor monitor;
     private final CertificateWatch certificates;
     private final UpgradeWatch upgrades;
-    private final ReconcileLock passes = new ReconcileLock();
+    private final ReconcileLock lock = new ReconcileLock();
     private final Map<ResourceID, String> uids = new ConcurrentHashMap<>();
-    private final Map<ResourceID, CredentialsKeeper> keepers = new ConcurrentHashMap<>();
-    private final RequeuePolicy pace = new RequeuePolicy();
+    private final Map<ResourceID, CredentialsKeeper> credentialsManagers = new ConcurrentHashMap<>();
+    private final RequeuePolicy requeuePolicy = new RequeuePolicy();
     private final StatusPublisher reporter;
     private final ErrorReporter<ElasticCluster, ElasticClusterStatus> errors;
     private final ClusterDirectory directory;
@@ -110,7 +110,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private ClusterResources<IndexLifecycle> lifecycles;
     private Applier applier;
     private ClusterWatches watches;
-    private Reconciliation pass;
+    private Reconciliation reconciliation;
 
     /**
      * Creates the reconciler.
@@ -149,19 +149,19 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
         CreationFailures creationFailures = new CreationFailures(context, caches);
         PendingDeletions expectations = new PendingDeletions();
-        ExternalState surroundings =
+        ExternalState externalState =
                 new WatchedExternalState(creationFailures, userSecrets, kubernetesNodes, monitor, upgrades);
         KubernetesApi api = new ClientKubernetesApi(client);
         watches = new ClusterWatches(monitor, certificates, upgrades, loader(api), caches, directory);
         applier = new Applier(api, caches);
-        PlanExecutor actor = new PlanExecutor(
+        PlanExecutor executor = new PlanExecutor(
                 applier,
                 new KubernetesActions(api, caches, expectations),
                 new ClaimCheck(api, caches),
                 monitor,
                 registry);
-        pass = new Reconciliation(
-                new Observer(caches, surroundings, expectations), this::credentials, actor, this::plan);
+        reconciliation = new Reconciliation(
+                new Observer(caches, externalState, expectations), this::credentials, executor, this::plan);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(caches.sources());
         sources.add(creationFailures.source());
         sources.add(repositories.source());
@@ -187,21 +187,21 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     @Override
     public UpdateControl<ElasticCluster> reconcile(ElasticCluster cluster, Context<ElasticCluster> context) {
         return errors.unreadable(cluster, context)
-                .or(() -> passes.run(
+                .or(() -> lock.run(
                         ResourceID.fromResource(cluster),
-                        () -> ReconcileEvent.around(cluster, () -> onePass(cluster, context))))
-                .orElseGet(ElasticClusterReconciler::soonAgain);
+                        () -> ReconcileEvent.around(cluster, () -> reconcileOnce(cluster, context))))
+                .orElseGet(ElasticClusterReconciler::requeueSoon);
     }
 
-    private UpdateControl<ElasticCluster> onePass(ElasticCluster cluster, Context<ElasticCluster> context) {
+    private UpdateControl<ElasticCluster> reconcileOnce(ElasticCluster cluster, Context<ElasticCluster> context) {
         if (cluster.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
         forgetEarlier(cluster);
         try {
-            ReconcileResult result = pass.run(WebIdentity.in(cluster, repositories(cluster)), clock.instant());
+            ReconcileResult result = reconciliation.run(WebIdentity.addTo(cluster, repositories(cluster)), clock.instant());
             Optional<Duration> reading = watches.follow(cluster, result);
-            return isGone(cluster, context) ? soonAgain() : report(cluster, result, reading, context);
+            return isGone(cluster, context) ? requeueSoon() : report(cluster, result, reading, context);
         } finally {
             if (isGone(cluster, context)) {
                 // The cluster was deleted during this reconcile, so the background work that has just started is
@@ -221,7 +221,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     }
 
     /** For a cluster that was created again in the meantime. It has no effect if there is none. */
-    private static UpdateControl<ElasticCluster> soonAgain() {
+    private static UpdateControl<ElasticCluster> requeueSoon() {
         return UpdateControl.<ElasticCluster>noUpdate().rescheduleAfter(SOON);
     }
 
@@ -244,9 +244,9 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
-        return keepers.computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsKeeper())
-                .keep(
-                        LoadBalancerNames.in(cluster, caches.own(Service.class, cluster, Names.httpService(name))),
+        return credentialsManagers.computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsKeeper())
+                .reconcile(
+                        LoadBalancerNames.addTo(cluster, caches.own(Service.class, cluster, Names.httpService(name))),
                         secret -> caches.get(Secret.class, namespace, secret),
                         named,
                         RepositoryKeys.of(
@@ -289,7 +289,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         }
         Optional<Duration> more = reporter.publish(cluster, report, context);
         UpdateControl<ElasticCluster> control = UpdateControl.noUpdate();
-        return Stream.of(pace.after(ResourceID.fromResource(cluster), report), reading, more)
+        return Stream.of(requeuePolicy.after(ResourceID.fromResource(cluster), report), reading, more)
                 .flatMap(Optional::stream)
                 .min(Duration::compareTo)
                 .map(control::rescheduleAfter)
@@ -308,13 +308,13 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     private void forget(ResourceID id) {
         uids.remove(id);
-        keepers.remove(id);
+        credentialsManagers.remove(id);
         watches.forget(id);
-        pass.forget(id);
+        reconciliation.forget(id);
         userSecrets.forget(id);
         kubernetesNodes.forget(id);
         reporter.forget(id);
-        pace.forget(id);
+        requeuePolicy.forget(id);
         applier.forget(id);
     }
 

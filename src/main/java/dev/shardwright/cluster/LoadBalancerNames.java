@@ -19,7 +19,7 @@ final class LoadBalancerNames {
     private LoadBalancerNames() {}
 
     /** The cluster with these addresses in http.tls.subjectAltNames. */
-    static ElasticCluster in(ElasticCluster cluster, Optional<Service> service) {
+    static ElasticCluster addTo(ElasticCluster cluster, Optional<Service> service) {
         Http http = cluster.getSpec().http();
         List<String> names = http.service().type() == HttpService.Type.LoadBalancer
                 ? service.stream().flatMap(LoadBalancerNames::of).toList()

@@ -14,7 +14,7 @@ final class PollPolicy {
     Interest of(ResourceID id, Plan plan) {
         if (!plan.isSettled()) {
             clean.remove(id);
-        } else if (plan.nothingLeftBehind() || plan.isAsleep()) {
+        } else if (plan.nothingLeftBehind() || plan.isHibernated()) {
             clean.add(id);
         }
         if (clean.contains(id) || plan.waitsForUser()) {

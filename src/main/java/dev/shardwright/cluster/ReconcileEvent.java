@@ -23,11 +23,11 @@ final class ReconcileEvent extends Event {
     String name;
 
     /** Runs a reconcile and records it, also if it fails. */
-    static <T> T around(ElasticCluster cluster, Supplier<T> pass) {
+    static <T> T around(ElasticCluster cluster, Supplier<T> reconcile) {
         ReconcileEvent event = new ReconcileEvent();
         event.begin();
         try {
-            return pass.get();
+            return reconcile.get();
         } finally {
             event.end();
             if (event.shouldCommit()) {

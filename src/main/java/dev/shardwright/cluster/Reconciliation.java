@@ -21,8 +21,8 @@ import java.util.List;
 /** One reconcile of one cluster without the report: observe, plan, act. */
 public final class Reconciliation {
     private final Observer observer;
-    private final Keeper keeper;
-    private final PlanExecutor actor;
+    private final Keeper credentialsSource;
+    private final PlanExecutor executor;
     private final Planning planning;
     private final PollPolicy polls = new PollPolicy();
     private final CapacityWatch capacity = new CapacityWatch();
@@ -30,7 +30,7 @@ public final class Reconciliation {
     /** Manages the credentials of a cluster. */
     public interface Keeper {
         /** The desired credentials, based on the existing ones. */
-        Credentials keep(ElasticCluster cluster, Observation seen, Instant now);
+        Credentials reconcile(ElasticCluster cluster, Observation seen, Instant now);
     }
 
     public interface Planning {
@@ -38,23 +38,23 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    public Reconciliation(Observer observer, Keeper keeper, PlanExecutor actor, Planning planning) {
+    public Reconciliation(Observer observer, Keeper credentialsSource, PlanExecutor executor, Planning planning) {
         this.observer = observer;
-        this.keeper = keeper;
-        this.actor = actor;
+        this.credentialsSource = credentialsSource;
+        this.executor = executor;
         this.planning = planning;
     }
 
     public ReconcileResult run(ElasticCluster asked, Instant now) {
         Observation found = observer.observe(asked);
-        ElasticCluster sized = AutoscaledSizes.in(asked, found);
-        Credentials credentials = keeper.keep(sized, found, now);
+        ElasticCluster sized = AutoscaledSizes.applyTo(asked, found);
+        Credentials credentials = credentialsSource.reconcile(sized, found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
-        ElasticCluster cluster = QuantityNotation.in(sized, seen);
-        Plan plan = planning.plan(cluster, seen, credentials.flaws(), now);
-        List<ApplyFailure> failures = actor.act(cluster, seen, plan, credentials);
+        ElasticCluster cluster = QuantityNotation.normalize(sized, seen);
+        Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
+        List<ApplyFailure> failures = executor.act(cluster, seen, plan, credentials);
         List<AutoscalingStatus> sizes = Autoscaler.decide(cluster, seen, plan, now);
-        Interest interest = polls.of(ResourceID.fromResource(cluster), plan);
+        Interest pollMode = polls.of(ResourceID.fromResource(cluster), plan);
         return new ReconcileResult(
                 cluster,
                 seen,
@@ -62,7 +62,7 @@ public final class Reconciliation {
                 sizes,
                 credentials,
                 failures,
-                interest,
+                pollMode,
                 capacity.of(cluster, seen, plan, now),
                 now);
     }

@@ -49,8 +49,8 @@ public final class RequeuePolicy {
         if (report.decidesSizes()) {
             pauses.add(SOON);
         }
-        if (report.isBlip()) {
-            pauses.add(Planner.PATIENCE);
+        if (report.isShortOutage()) {
+            pauses.add(Planner.GRACE_PERIOD);
         }
         if (isChanging(report)) {
             pauses.add(CHANGING);
@@ -59,10 +59,10 @@ public final class RequeuePolicy {
         if (!report.plan().problems().isEmpty()) {
             pauses.add(SLOWEST);
         }
-        VolumeResize.lookAgain(report.seen(), report.now()).ifPresent(pauses::add);
+        VolumeResize.recheckAfter(report.seen(), report.now()).ifPresent(pauses::add);
         // A moment later, because the limit must be exceeded, and so that pods that were created together are handled
         // together.
-        report.turns()
+        report.deadlines()
                 .filter(at -> !at.isBefore(report.now()))
                 .map(at -> Duration.between(report.now(), at.plus(SOON)))
                 .forEach(pauses::add);

@@ -25,8 +25,8 @@ public final class WebIdentity {
     private WebIdentity() {}
 
     /** The cluster with the role that its repositories need. If there are several, one repository decides. */
-    public static ElasticCluster in(ElasticCluster asked, List<SnapshotRepository> repositories) {
-        Optional<S3Credentials> identity = decisive(repositories).flatMap(WebIdentity::of);
+    public static ElasticCluster addTo(ElasticCluster asked, List<SnapshotRepository> repositories) {
+        Optional<S3Credentials> identity = identitySource(repositories).flatMap(WebIdentity::of);
         if (identity.isEmpty()) {
             return asked;
         }
@@ -37,7 +37,7 @@ public final class WebIdentity {
     }
 
     /** The repository whose identity the pods use: the first one that needs an identity. */
-    public static Optional<SnapshotRepository> decisive(List<SnapshotRepository> repositories) {
+    public static Optional<SnapshotRepository> identitySource(List<SnapshotRepository> repositories) {
         return repositories.stream().filter(r -> of(r).isPresent()).findFirst();
     }
 

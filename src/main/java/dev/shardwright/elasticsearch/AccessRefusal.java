@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
  * Why a server does not allow a request, in the operator's own words: texts of unknown servers are never shown, see
  * {@link RawError}. Amazon's services answer {@code {"Message": ...}} instead of an error of OpenSearch.
  *
- * @param words       the reason, and what to do
+ * @param message       the reason, and what to do
  * @param unsupported whether the service does not offer the request to anyone
  */
-record AccessRefusal(String words, boolean unsupported) {
+record AccessRefusal(String message, boolean unsupported) {
     /** Longer texts are cut: the time of some searches grows with the square of the length. */
     private static final int LONGEST = 2_000;
 
@@ -22,9 +22,9 @@ record AccessRefusal(String words, boolean unsupported) {
     private static final Pattern CLUSTER_ACTION =
             Pattern.compile("\\[((?:cluster|indices):[a-z_*]{1,40}(?:/[a-z_*]{1,40}){0,6})]");
 
-    private record Known(Pattern text, String words) {
-        static Known of(String text, String words) {
-            return new Known(Pattern.compile(text, Pattern.CASE_INSENSITIVE), words);
+    private record Known(Pattern text, String message) {
+        static Known of(String text, String message) {
+            return new Known(Pattern.compile(text, Pattern.CASE_INSENSITIVE), message);
         }
     }
 
@@ -63,7 +63,7 @@ record AccessRefusal(String words, boolean unsupported) {
                 : SIGNATURES.stream()
                         .filter(known -> known.text.matcher(amazon).find())
                         .findFirst()
-                        .map(known -> new AccessRefusal(known.words, false));
+                        .map(known -> new AccessRefusal(known.message, false));
     }
 
     private static String permission(String user, String action) {

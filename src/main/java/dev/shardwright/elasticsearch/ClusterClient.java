@@ -12,7 +12,7 @@ import java.util.Optional;
  * and goes to the next one after a failure. One call skips at most two nodes that cannot be connected to.
  */
 final class ClusterClient {
-    private static final Duration WORTH_TRYING = Duration.ofMillis(100);
+    private static final Duration MIN_TIME_FOR_RETRY = Duration.ofMillis(100);
     private static final int ATTEMPTS = 3;
 
     private final Limits limits;
@@ -28,7 +28,7 @@ final class ClusterClient {
 
     /** @param connections empty when the certificates of the trust cannot be read */
     private record State(
-            Target target, RequestCredentials credentials, Optional<Connections> connections, String complaint) {}
+            Target target, RequestCredentials credentials, Optional<Connections> connections, String error) {}
 
     private State open(Target target) {
         RequestCredentials credentials = RequestCredentials.of(target.authentication());
@@ -50,7 +50,7 @@ final class ClusterClient {
         }
         if (target.sharesConnectionsWith(state.target())) {
             RequestCredentials credentials = RequestCredentials.of(target.authentication());
-            state = new State(target, credentials, state.connections(), state.complaint());
+            state = new State(target, credentials, state.connections(), state.error());
             return;
         }
         Optional<Connections> old = state.connections();
@@ -85,7 +85,7 @@ final class ClusterClient {
                 return Reply.failure(Problem.NO_ENDPOINT, "No node of the cluster has an address yet.");
             }
             if (!now.connections().map(Connections::acquire).orElse(false)) {
-                return Reply.failure(Problem.TLS, now.complaint());
+                return Reply.failure(Problem.TLS, now.error());
             }
         }
         Connections connections = now.connections().orElseThrow();
@@ -113,8 +113,8 @@ final class ClusterClient {
             }
             prefer(endpoints.get((index + 1) % endpoints.size()));
             boolean again = attempt < attempts
-                    && neverGotThere(failure.problem())
-                    && left(end).compareTo(WORTH_TRYING) > 0
+                    && wasNotSent(failure.problem())
+                    && left(end).compareTo(MIN_TIME_FOR_RETRY) > 0
                     && !Thread.currentThread().isInterrupted();
             if (!again) {
                 return reply;
@@ -141,7 +141,7 @@ final class ClusterClient {
     }
 
     /** If there is time left, only the connection can have timed out, because an answer may take all of the time. */
-    private static boolean neverGotThere(Problem problem) {
+    private static boolean wasNotSent(Problem problem) {
         return problem == Problem.UNREACHABLE || problem == Problem.TLS || problem == Problem.TIMED_OUT;
     }
 

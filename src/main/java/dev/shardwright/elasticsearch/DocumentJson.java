@@ -22,7 +22,7 @@ final class DocumentJson {
     private DocumentJson() {}
 
     /** Requests only the keys, because the size of the documents is not known. */
-    static String draw(int size) {
+    static String sampleQuery(int size) {
         ObjectNode search = JsonNodeFactory.instance.objectNode();
         search.put("size", size).put("_source", false).put("track_total_hits", false);
         ObjectNode score = search.putObject("query").putObject("function_score");
@@ -42,7 +42,7 @@ final class DocumentJson {
         return json.toString();
     }
 
-    record Drawn(boolean timedOut, @JsonProperty("_shards") ClusterJson.Tally tally, Hits hits) {
+    record Drawn(boolean timedOut, @JsonProperty("_shards") ClusterJson.Tally responses, Hits hits) {
         record Hits(List<Hit> hits) {}
 
         record Hit(
@@ -51,7 +51,7 @@ final class DocumentJson {
                 @JsonProperty("_routing") Optional<String> routing) {}
 
         List<DocumentKey> of(String index) {
-            require(!timedOut && tally.isComplete(), "not every shard was searched");
+            require(!timedOut && responses.isComplete(), "not every shard was searched");
             require(hits.hits.stream().allMatch(hit -> hit.index.equals(index)), "a document belongs to another index");
             return hits.hits.stream()
                     .map(hit -> new DocumentKey(hit.id, hit.routing))

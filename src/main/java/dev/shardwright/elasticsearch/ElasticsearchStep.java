@@ -12,12 +12,12 @@ import java.util.Set;
 public sealed interface ElasticsearchStep {
 
     /** Sends the requests of this step. */
-    Reply<Done> take(ElasticsearchApi api);
+    Reply<Done> execute(ElasticsearchApi api);
 
     /** Moves all shards away from exactly these nodes. An empty set ends all drains of the operator. */
     record Drain(Set<String> nodes) implements ElasticsearchStep {
         @Override
-        public Reply<Done> take(ElasticsearchApi api) {
+        public Reply<Done> execute(ElasticsearchApi api) {
             return api.drain(nodes);
         }
     }
@@ -25,7 +25,7 @@ public sealed interface ElasticsearchStep {
     /** Excludes a master-eligible node from voting. */
     record ExcludeFromVoting(String node) implements ElasticsearchStep {
         @Override
-        public Reply<Done> take(ElasticsearchApi api) {
+        public Reply<Done> execute(ElasticsearchApi api) {
             return api.excludeFromVoting(node);
         }
     }
@@ -40,16 +40,16 @@ public sealed interface ElasticsearchStep {
      */
     record ClearVotingExclusions(Set<VotingExclusion> known, List<String> ofOthers) implements ElasticsearchStep {
         @Override
-        public Reply<Done> take(ElasticsearchApi api) {
+        public Reply<Done> execute(ElasticsearchApi api) {
             return switch (api.view()) {
                 case Reply.Failure<ClusterView>(var problem, var message) -> Reply.failure(problem, message);
                 case Reply.Answer<ClusterView>(var view) ->
                     view.votingExclusions().stream()
                             .filter(exclusion -> !known.contains(exclusion))
                             .findFirst()
-                            .map(news -> Reply.<Done>failure(
+                            .map(added -> Reply.<Done>failure(
                                     Problem.UNEXPECTED,
-                                    "another client has just excluded " + news.nodeName()
+                                    "another client has just excluded " + added.nodeName()
                                             + " from voting. This exclusion is kept."))
                             .orElseGet(() -> clear(api));
             };
@@ -69,7 +69,7 @@ public sealed interface ElasticsearchStep {
 
     record RegisterRestart(String nodeId, String reason) implements ElasticsearchStep {
         @Override
-        public Reply<Done> take(ElasticsearchApi api) {
+        public Reply<Done> execute(ElasticsearchApi api) {
             return api.registerRestart(nodeId, reason);
         }
     }
@@ -77,7 +77,7 @@ public sealed interface ElasticsearchStep {
     /** Removes the registration of a restart. */
     record ForgetShutdown(String nodeId) implements ElasticsearchStep {
         @Override
-        public Reply<Done> take(ElasticsearchApi api) {
+        public Reply<Done> execute(ElasticsearchApi api) {
             return api.forgetShutdown(nodeId);
         }
     }

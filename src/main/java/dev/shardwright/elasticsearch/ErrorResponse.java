@@ -118,19 +118,19 @@ public record ErrorResponse(int status, String type, String reason, List<String>
          * {@code [repository] [[id, 'text'], [id, 'text']]}.
          */
         static List<NodeComplaint> in(String reason) {
-            List<NodeComplaint> complaints = new ArrayList<>();
+            List<NodeComplaint> errors = new ArrayList<>();
             Matcher begin = BEGIN.matcher(reason);
             boolean more = begin.find();
-            while (more && complaints.size() < LIMIT) {
+            while (more && errors.size() < LIMIT) {
                 String id = begin.group(1);
                 int start = begin.end();
                 more = begin.find();
                 int end = more ? begin.start() : reason.length();
                 String text = reason.substring(start, Math.min(end, start + LONGEST));
-                complaints.add(new NodeComplaint(
+                errors.add(new NodeComplaint(
                         id, name(text), PlainText.of(END.matcher(text).replaceFirst(""))));
             }
-            return complaints;
+            return errors;
         }
 
         private static Optional<String> name(String text) {

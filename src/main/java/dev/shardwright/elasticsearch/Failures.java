@@ -58,7 +58,7 @@ final class Failures {
                         + type.map(name -> " (" + name + ")").orElse("")
                         + (quoted
                                 ? ": " + PlainText.of(error.reason())
-                                : error.access().map(why -> ": " + why.words()).orElse("") + "."));
+                                : error.access().map(why -> ": " + why.message()).orElse("") + "."));
     }
 
     private static Problem unavailable(String type) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class HttpData extends HttpLifecycle implements DataApi.Connection {
     private static final String NO_REPOSITORY = "repository_missing_exception";
     private static final String NO_SNAPSHOT = "snapshot_missing_exception";
-    private static final Map<String, String> PATIENCE = Map.of("master_timeout", "20s");
+    private static final Map<String, String> SERVER_TIMEOUTS = Map.of("master_timeout", "20s");
 
     /** An empty list would mean all indices. */
     private static final List<String> NO_INDICES = List.of("*", "-*");
@@ -108,7 +108,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
                 snapshot.featureStates().isEmpty() && !snapshot.globalState() ? NO_FEATURES : snapshot.featureStates();
         return ask(
                 Kind.SLOW,
-                Request.confirmed(PATIENCE, es -> es.snapshot()
+                Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
                         .create(create -> {
                             // Without this list, the snapshot has all features that belong to the global state.
                             if (!features.isEmpty()) {
@@ -165,7 +165,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
 
     @Override
     public Reply<Verdict<Done>> deleteSnapshot(String repository, String name) {
-        Request<Done> request = Request.confirmed(PATIENCE, es -> es.snapshot()
+        Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
                 .delete(delete -> delete.repository(repository).snapshot(name))
                 .acknowledged());
         return ask(Kind.SLOW, request.whenMissing(NO_SNAPSHOT, new Done()), repository, name);
@@ -186,16 +186,16 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
         Reply<Verdict<Done>> reply =
                 startRestore(repository, snapshot, restore, refuseFeatures ? NO_FEATURES : restore.featureStates());
         return refuseFeatures
-                        && reply instanceof Answer<Verdict<Done>>(Refused<Done>(ErrorResponse complaint))
-                        && complaint.status() == 400
-                        && complaint.reason().equals("Unknown parameter feature_states")
+                        && reply instanceof Answer<Verdict<Done>>(Refused<Done>(ErrorResponse error))
+                        && error.status() == 400
+                        && error.reason().equals("Unknown parameter feature_states")
                 ? startRestore(repository, snapshot, restore, List.of())
                 : reply;
     }
 
     private Reply<Verdict<Done>> startRestore(
             String repository, String snapshot, NewRestore wanted, List<String> features) {
-        Request<Done> request = Request.confirmed(PATIENCE, es -> es.snapshot()
+        Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
                 .restore(restore -> {
                     wanted.renaming().ifPresent(name -> restore.renamePattern(name.pattern())
                             .renameReplacement(name.replacement()));

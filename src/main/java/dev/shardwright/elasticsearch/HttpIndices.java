@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Requests about indices. */
 abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     /** How long a server may wait for its nodes. */
-    private static final Map<String, String> PATIENCE = Map.of("master_timeout", "20s", "timeout", "20s");
+    private static final Map<String, String> SERVER_TIMEOUTS = Map.of("master_timeout", "20s", "timeout", "20s");
 
     /** The same for one index, whose name is never a pattern. */
     private static final Map<String, String> ONE =
@@ -108,7 +108,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
         List<Action> typed = actions.stream().map(HttpIndices::typed).toList();
         return ask(
                 Kind.SLOW,
-                Request.confirmed(PATIENCE, es -> es.indices()
+                Request.confirmed(SERVER_TIMEOUTS, es -> es.indices()
                         .updateAliases(aliases -> aliases.actions(typed))
                         .acknowledged()),
                 actions.stream()
@@ -233,7 +233,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
                 Request.confirmed(ONE, es -> es.indices()
                                 .delete(delete -> delete.index(index))
                                 .acknowledged())
-                        .giving(Deletion.DELETED)
+                        .withResult(Deletion.DELETED)
                         .whenMissing(NO_INDEX, Deletion.NOTHING_THERE),
                 index);
     }
@@ -244,7 +244,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
         Request<Deletion> request = Request.confirmed(Map.of(), es -> es.indices()
                         .deleteDataStream(delete -> delete.name(name))
                         .acknowledged())
-                .giving(Deletion.DELETED)
+                .withResult(Deletion.DELETED)
                 .accepting(error -> error.is(404, "resource_not_found_exception") || error.is(404, NO_INDEX)
                         ? Optional.of(Deletion.NOTHING_THERE)
                         : Optional.empty());
@@ -281,15 +281,15 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Room> room() {
+    public Reply<Room> capacity() {
         String settings = HttpElasticsearch.SETTINGS_WITH_SHARD_LIMIT;
         String disks = "/_nodes/stats/fs?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.roles,nodes.*.fs.total";
         String open = "/_cluster/health?master_timeout=3s&timeout=3s&expand_wildcards=open,hidden";
         return client.ask(Request.get(settings, SettingsJson.class, rules -> rules))
                 .then(rules -> client.ask(
                                 Request.get(disks, ClusterJson.Disks.class, ClusterJson.Disks::ofWholeIndices))
-                        .then(room -> client.ask(Request.get(
-                                open, ClusterHealth.class, health -> rules.room(room, openShards(health))))));
+                        .then(capacity -> client.ask(Request.get(
+                                open, ClusterHealth.class, health -> rules.capacity(capacity, openShards(health))))));
     }
 
     /** Other distributions have no lifecycle policies and no license. */
@@ -319,9 +319,9 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     @Override
     public Reply<Verdict<List<Document>>> sample(String index, int size) {
         String path = path(index) + "/_search?allow_partial_search_results=false";
-        Optional<String> search = Optional.of(DocumentJson.draw(size));
+        Optional<String> search = Optional.of(DocumentJson.sampleQuery(size));
         return Verdict.then(
-                ask(Kind.SLOW, Request.post(path, search, DocumentJson.Drawn.class, drawn -> drawn.of(index)), index),
+                ask(Kind.SLOW, Request.post(path, search, DocumentJson.Drawn.class, sampled -> sampled.of(index)), index),
                 keys -> read(index, keys));
     }
 

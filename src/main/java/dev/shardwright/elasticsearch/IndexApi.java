@@ -80,7 +80,7 @@ public interface IndexApi {
     Reply<Verdict<Done>> allowWrites(String index);
 
     /** How much a restore can add to the cluster. */
-    Reply<Room> room();
+    Reply<Room> capacity();
 
     /** What restored indices may need in the cluster. */
     Reply<ClusterFeatures> features();

@@ -147,23 +147,23 @@ final class IndexJson {
     }
 
     /** A refresh ignores unassigned copies. Only the numbers in the answer show this. */
-    record Shards(@JsonProperty("_shards") ClusterJson.Tally tally, Optional<Long> count) {
+    record Shards(@JsonProperty("_shards") ClusterJson.Tally responses, Optional<Long> count) {
         Done refreshed() {
-            require(tally.failed() == 0, tally.failed() + " of " + tally.total() + " shards failed");
+            require(responses.failed() == 0, responses.failed() + " of " + responses.total() + " shards failed");
             return new Done();
         }
 
         Optional<Long> countedUnlessFrozen() {
-            return tally.total() == 0 ? Optional.empty() : Optional.of(counted());
+            return responses.total() == 0 ? Optional.empty() : Optional.of(counted());
         }
 
         long counted() {
-            require(tally.isComplete() && tally.total() > 0, "not every shard was counted");
+            require(responses.isComplete() && responses.total() > 0, "not every shard was counted");
             return count.orElseThrow(() -> new MalformedAnswerException("count is missing"));
         }
     }
 
-    record Operations(@JsonProperty("_shards") ClusterJson.Tally tally, Optional<Map<String, CountedIndex>> indices) {
+    record Operations(@JsonProperty("_shards") ClusterJson.Tally responses, Optional<Map<String, CountedIndex>> indices) {
         record CountedIndex(String uuid, Map<String, List<Copy>> shards) {}
 
         record Copy(Role routing, Optional<SequenceNumber> seqNo) {}
@@ -173,7 +173,7 @@ final class IndexJson {
         record SequenceNumber(BigInteger maxSeqNo) {}
 
         Map<String, IndexOperations> byIndex() {
-            require(tally.failed() == 0, "not every shard answered");
+            require(responses.failed() == 0, "not every shard answered");
             Map<String, IndexOperations> all = new HashMap<>();
             indices.orElse(Map.of()).forEach((name, index) -> {
                 List<Copy> primaries = index.shards.values().stream()

@@ -31,7 +31,7 @@ final class LifecycleJson {
         }
     }
 
-    record Segments(@JsonProperty("_shards") ClusterJson.Tally tally, Optional<Map<String, Index>> indices) {
+    record Segments(@JsonProperty("_shards") ClusterJson.Tally responses, Optional<Map<String, Index>> indices) {
         record Index(Map<String, List<Copy>> shards) {
             Stream<Copy> copies() {
                 return shards.values().stream().flatMap(List::stream);
@@ -47,7 +47,7 @@ final class LifecycleJson {
         record Size(long sizeInBytes) {}
 
         List<IndexSegments> list() {
-            require(tally.failed() == 0, "not every shard answered");
+            require(responses.failed() == 0, "not every shard answered");
             List<IndexSegments> list = new ArrayList<>();
             indices.orElse(Map.of()).forEach((name, index) -> {
                 Map<String, Long> sizes = new HashMap<>();
@@ -107,7 +107,7 @@ final class LifecycleJson {
         return list;
     }
 
-    record Dates(boolean timedOut, @JsonProperty("_shards") ClusterJson.Tally tally, Aggregations aggregations) {
+    record Dates(boolean timedOut, @JsonProperty("_shards") ClusterJson.Tally responses, Aggregations aggregations) {
         record Aggregations(ByIndex indices) {}
 
         record ByIndex(List<Bucket> buckets) {}
@@ -118,7 +118,7 @@ final class LifecycleJson {
         record Newest(Optional<String> valueAsString) {}
 
         List<NewestDate> list() {
-            require(!timedOut && tally.failed() == 0, "not every shard was searched");
+            require(!timedOut && responses.failed() == 0, "not every shard was searched");
             return aggregations.indices.buckets.stream()
                     .flatMap(bucket -> date(bucket.newest).map(date -> new NewestDate(bucket.key, date)))
                     .toList();

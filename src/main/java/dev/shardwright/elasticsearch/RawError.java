@@ -35,7 +35,7 @@ record RawError(int status, Optional<String> type, String reason, JsonNode json,
                         Optional.ofNullable(error.path("type").textValue())
                                 .filter(text -> TYPE.matcher(text).matches()),
                         error.path("reason")
-                                .asText(access.map(AccessRefusal::words).orElse("")),
+                                .asText(access.map(AccessRefusal::message).orElse("")),
                         error,
                         access);
     }

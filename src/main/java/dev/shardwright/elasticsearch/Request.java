@@ -110,7 +110,7 @@ record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind, boole
     }
 
     /** The same change with another result. */
-    <R> Request<R> giving(R result) {
+    <R> Request<R> withResult(R result) {
         return new Request<>(
                 node -> {
                     call.at(node);

@@ -30,7 +30,7 @@ record SettingsJson(
     }
 
     /** How much a restore can add to the cluster. */
-    Room room(List<NodeDisk> disks, long openShards) {
+    Room capacity(List<NodeDisk> disks, long openShards) {
         ClusterSettings settings = allocation();
         // In some versions, the watermarks are not used if there is only one data node.
         boolean marked = !isFalse(settings, "disk.threshold_enabled")

@@ -26,9 +26,9 @@ final class SnapshotJson {
     }
 
     record Repository(String type, Optional<String> uuid, Optional<ObjectNode> settings) {
-        static RepositoryInfo info(Map<String, Repository> told, String name) {
-            require(told.containsKey(name), "it describes another repository");
-            Repository repository = told.get(name);
+        static RepositoryInfo info(Map<String, Repository> repositories, String name) {
+            require(repositories.containsKey(name), "it describes another repository");
+            Repository repository = repositories.get(name);
             require(repository.settings.isPresent() || isOfAmazon(name), "settings is missing");
             return new RepositoryInfo(
                     repository.type,

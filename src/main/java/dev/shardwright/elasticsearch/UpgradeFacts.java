@@ -7,10 +7,10 @@ import java.util.Map;
  * The state of a cluster that decides whether the next major version can start with it.
  *
  * @param indices all indices, also hidden and closed ones
- * @param room the free disk space of the data nodes
+ * @param capacity the free disk space of the data nodes
  * @param deprecations what Elasticsearch itself reports
  */
-public record UpgradeFacts(List<Index> indices, Room room, Deprecations deprecations) {
+public record UpgradeFacts(List<Index> indices, Room capacity, Deprecations deprecations) {
     /**
      * An index.
      *

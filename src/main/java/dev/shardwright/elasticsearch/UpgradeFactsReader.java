@@ -20,13 +20,13 @@ public final class UpgradeFactsReader {
     }
 
     static Reply<UpgradeFacts> read(HttpData cluster) {
-        return indices(cluster).then(indices -> named("disks and allocation settings", cluster.room())
-                .then(room -> named("GET /_migration/deprecations", deprecations(cluster))
-                        .then(deprecations -> Reply.answer(new UpgradeFacts(indices, room, deprecations)))));
+        return indices(cluster).then(indices -> named("disks and allocation settings", cluster.capacity())
+                .then(capacity -> named("GET /_migration/deprecations", deprecations(cluster))
+                        .then(deprecations -> Reply.answer(new UpgradeFacts(indices, capacity, deprecations)))));
     }
 
     private static Reply<List<UpgradeFacts.Index>> indices(HttpData cluster) {
-        return named("settings of the indices", cluster.indices(List.of())).then(verdict -> switch (verdict) {
+        return named("settings of the indices", cluster.indices(List.of())).then(outcome -> switch (outcome) {
             case Granted<List<IndexDetails>>(var all) ->
                 Reply.answer(all.stream().map(UpgradeFacts.Index::of).toList());
             case Refused<List<IndexDetails>>(var why) ->

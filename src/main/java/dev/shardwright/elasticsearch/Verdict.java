@@ -9,11 +9,11 @@ public sealed interface Verdict<T> {
     record Granted<T>(T value) implements Verdict<T> {}
 
     /** The server refused the request. */
-    record Refused<T>(ErrorResponse complaint) implements Verdict<T> {}
+    record Refused<T>(ErrorResponse error) implements Verdict<T> {}
 
     /** The result of the next request if this one was granted, otherwise the same failure or refusal. */
     static <A, B> Reply<Verdict<B>> then(Reply<Verdict<A>> reply, Function<A, Reply<Verdict<B>>> next) {
-        return reply.then(verdict -> switch (verdict) {
+        return reply.then(outcome -> switch (outcome) {
             case Refused<A>(var why) -> Reply.answer(new Refused<>(why));
             case Granted<A>(var value) -> next.apply(value);
         });
@@ -25,7 +25,7 @@ public sealed interface Verdict<T> {
     }
 
     /** The result of a request that cannot be refused. */
-    static <A> Reply<Verdict<A>> granted(Reply<A> reply) {
+    static <A> Reply<Verdict<A>> accepted(Reply<A> reply) {
         return reply.then(value -> Reply.answer(new Granted<>(value)));
     }
 }

@@ -55,23 +55,23 @@ final class ClusterPoll {
      * The last answer to this question; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
      * again.
      */
-    Optional<Reply<State>> latest(ResourceID kibana, Question question, Duration lasts) {
-        return answers.read(kibana, question, lasts, before -> ask(question));
+    Optional<Reply<State>> latest(ResourceID kibana, Question query, Duration lasts) {
+        return answers.read(kibana, query, lasts, before -> ask(query));
     }
 
     void forget(ResourceID kibana) {
         answers.forget(kibana);
     }
 
-    private static Reply<State> ask(Question question) {
-        try (HttpElasticsearch cluster = new HttpElasticsearch(question.target())) {
-            return cluster.health().then(health -> cluster.versions().then(nodes -> state(question, health, nodes)));
+    private static Reply<State> ask(Question query) {
+        try (HttpElasticsearch cluster = new HttpElasticsearch(query.target())) {
+            return cluster.health().then(health -> cluster.versions().then(nodes -> state(query, health, nodes)));
         } catch (RuntimeException e) { // for example, ca.crt has no certificate
             return Reply.failure(Problem.UNEXPECTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Reply<State> state(Question question, ClusterHealth health, List<NodeVersion> nodes) {
+    private static Reply<State> state(Question query, ClusterHealth health, List<NodeVersion> nodes) {
         List<ElasticVersion> versions = nodes.stream()
                 .flatMap(node -> ElasticVersion.parse(node.version()).stream())
                 .toList();
@@ -80,14 +80,14 @@ final class ClusterPoll {
                     Problem.MALFORMED,
                     "only " + versions.size() + " of " + health.numberOfNodes() + " nodes report their version");
         }
-        boolean accepted = question.login()
-                .filter(login -> !isAccepted(question.target(), login))
+        boolean accepted = query.login()
+                .filter(login -> !isAccepted(query.target(), login))
                 .isEmpty();
         return Reply.answer(new State(
                 new TreeSet<>(versions),
                 health.status() == ClusterHealth.Status.RED,
                 accepted,
-                question.savedObjects() ? savedObjects(question.target()) : Optional.empty()));
+                query.savedObjects() ? savedObjects(query.target()) : Optional.empty()));
     }
 
     /** Each node loads new users by itself, within about two minutes. */
@@ -117,7 +117,7 @@ final class ClusterPoll {
 
     private static Optional<Boolean> savedObjects(Target target) {
         try (HttpData cluster = new HttpData(target)) {
-            return cluster.indices(INDICES).asOptional().flatMap(verdict -> switch (verdict) {
+            return cluster.indices(INDICES).asOptional().flatMap(outcome -> switch (outcome) {
                 case Verdict.Granted<List<IndexDetails>>(var found) -> Optional.of(!found.isEmpty());
                 case Verdict.Refused<List<IndexDetails>> refused -> Optional.<Boolean>empty();
             });

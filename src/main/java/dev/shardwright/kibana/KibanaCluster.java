@@ -42,7 +42,7 @@ record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> pro
         }
         Lookup lookup = ClusterResolver.find(spec.external(), secrets);
         return switch (lookup) {
-            case Lookup.Found(var site) -> external(lookup, site.target().authentication());
+            case Lookup.Found(var endpoint) -> external(lookup, endpoint.target().authentication());
             case Lookup.Missing(var reason, var message) ->
                 refused(
                         lookup,
@@ -73,7 +73,7 @@ record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> pro
 
     /** Where the operator sends its requests; empty if there is a problem. */
     Optional<Target> target() {
-        return problem.isEmpty() ? lookup.asOptional().map(site -> site.target()) : Optional.empty();
+        return problem.isEmpty() ? lookup.asOptional().map(endpoint -> endpoint.target()) : Optional.empty();
     }
 
     static Connection connection(Kibana kibana, Target target) {

@@ -53,9 +53,9 @@ record KibanaConfiguration(
     /** The configuration for this version; empty if Kibana cannot start yet. */
     Optional<Rendering> of(ElasticVersion version) {
         KibanaSpec spec = view.spec();
-        SettingsRule.flaw("spec.config", Settings.flatten(spec.config()).keySet(), Optional.of(version))
+        SettingsRule.problem("spec.config", Settings.flatten(spec.config()).keySet(), Optional.of(version))
                 .ifPresent(obstacles::add);
-        PodTemplateRule.flaw(spec.podTemplate()).ifPresent(obstacles::add);
+        PodTemplateRule.problem(spec.podTemplate()).ifPresent(obstacles::add);
         Map<String, String> secure = secureSettings(version);
         Optional<String> certificate = certificate();
         Optional<Map<String, String>> keys = keys(secure);
@@ -96,7 +96,7 @@ record KibanaConfiguration(
                         field + " does not exist in this namespace: create it, or remove it"));
             } else {
                 Map<String, String> texts = NamedSecrets.text(secret.get());
-                SettingsRule.flaw(field, texts.keySet(), Optional.of(version)).ifPresent(obstacles::add);
+                SettingsRule.problem(field, texts.keySet(), Optional.of(version)).ifPresent(obstacles::add);
                 // echo adds a line break.
                 texts.forEach((setting, value) -> settings.put(setting, value.replaceAll("[\r\n]+$", "")));
             }

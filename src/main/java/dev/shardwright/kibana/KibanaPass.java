@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 /** One reconcile of one Kibana: asks the rules, writes its objects, and creates its status. */
 final class KibanaPass {
     /** How long an answer of the cluster is valid while nothing changes. */
-    private static final Duration CALM = Duration.ofMinutes(1);
+    private static final Duration STEADY = Duration.ofMinutes(1);
 
     private static final Duration WAITING = Duration.ofSeconds(3);
 
@@ -72,32 +72,32 @@ final class KibanaPass {
         view.apply(Service.class, KibanaObjects.service(kibana)).ifPresent(findings::add);
         Optional<Login> before = view.deployed().flatMap(d -> KibanaYml.login(d.yml()));
         Optional<Login> login = spec.clusterRef() != null ? user(before) : cluster.login();
-        if (tools.beginning().mayNotKnow(cluster.lookup())) {
+        if (tools.gracePeriod().mayNotKnow(cluster.lookup())) {
             return new Result(Optional.empty(), WAITING);
         }
         boolean isNew = spec.clusterRef() != null && !login.equals(before);
-        Duration pace = view.isSettled() && !isNew ? CALM : WAITING;
+        Duration maxAge = view.isSettled() && !isNew ? STEADY : WAITING;
         Optional<Target> target = cluster.target();
         Optional<Reply<ClusterPoll.State>> answer = target.flatMap(to -> tools.poll()
                 .latest(
                         ResourceID.fromResource(kibana),
                         new ClusterPoll.Question(to, login.filter(l -> isNew), view.mayNeedKeys()),
-                        pace));
+                        maxAge));
         if (target.isPresent() && answer.isEmpty()) {
-            return new Result(Optional.empty(), CALM); // the answer causes a reconcile
+            return new Result(Optional.empty(), STEADY); // the answer causes a reconcile
         }
         ClusterState state = state(cluster, answer);
         Optional<Rendering> current =
                 configure(version(state), cluster, target, login, before, answer.flatMap(Reply::asOptional));
-        return new Result(Optional.of(status(current, state)), next(findings, pace));
+        return new Result(Optional.of(status(current, state)), next(findings, maxAge));
     }
 
     /** When a user must do something, an event usually reports it. So the operator tries again less often. */
-    static Duration next(List<Finding> findings, Duration pace) {
+    static Duration next(List<Finding> findings, Duration maxAge) {
         if (findings.isEmpty()) {
-            return pace;
+            return maxAge;
         }
-        return findings.stream().allMatch(f -> f.reason().isActionNeeded()) ? CALM : WAITING;
+        return findings.stream().allMatch(f -> f.reason().isActionNeeded()) ? STEADY : WAITING;
     }
 
     /**
@@ -143,7 +143,7 @@ final class KibanaPass {
             case Reply.Failure<ClusterPoll.State>(var problem, var message) ->
                 new ClusterState.Unknown(new Finding(
                         running.isPresent() ? KibanaReason.ElasticsearchUnavailable : KibanaReason.WaitingForCluster,
-                        "Elasticsearch does not answer: " + ErrorText.silence(cluster.lookup(), message)));
+                        "Elasticsearch does not answer: " + ErrorText.noAnswer(cluster.lookup(), message)));
         };
     }
 
@@ -216,7 +216,7 @@ final class KibanaPass {
     private KibanaStatus status(Optional<Rendering> current, ClusterState state) {
         boolean isComplete = current.filter(c -> view.rollout().isComplete(c.revision(), spec.replicas()))
                 .isPresent();
-        Optional<Finding> silence =
+        Optional<Finding> noAnswer =
                 state instanceof ClusterState.Unknown(Finding why) ? Optional.of(why) : Optional.empty();
         return new KibanaStatus(
                 kibana.getMetadata().getGeneration(),
@@ -234,7 +234,7 @@ final class KibanaPass {
                 current.filter(c -> isComplete)
                         .map(Rendering::trustedAuthorities)
                         .orElse(null),
-                new KibanaConditions(kibana, view.rollout(), isComplete, silence, findings, address(), now).all());
+                new KibanaConditions(kibana, view.rollout(), isComplete, noAnswer, findings, address(), now).all());
     }
 
     private String address() {

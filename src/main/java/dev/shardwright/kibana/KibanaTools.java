@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
  *
  * @param objects the cached objects of Kibanas
  * @param secrets the Secrets in their specs
- * @param beginning the time in which the operator does not know all clusters yet
+ * @param gracePeriod the time in which the operator does not know all clusters yet
  * @param registry has the official images
  */
 record KibanaTools(
@@ -26,6 +26,6 @@ record KibanaTools(
         NamedSecrets secrets,
         ClusterResolver clusters,
         ClusterPoll poll,
-        StartupGracePeriod beginning,
+        StartupGracePeriod gracePeriod,
         CertificateChecks checks,
         String registry) {}

@@ -31,7 +31,7 @@ public final class Applier {
 
     private final KubernetesApi api;
     private final ObjectCache caches;
-    private final UpToDateCache settled = new UpToDateCache();
+    private final UpToDateCache upToDate = new UpToDateCache();
 
     /** The objects that the API server refused in a dry run. The same object is not sent again at every reconcile. */
     private final Map<Named, Refusal> refusals = new ConcurrentHashMap<>();
@@ -50,7 +50,7 @@ public final class Applier {
     public <T extends HasMetadata> Optional<ApplyFailure> apply(HasMetadata owner, DesiredObject<T> wanted) {
         try {
             Optional<T> cached = cached(wanted);
-            if (cached.isPresent() && settled.isSo(wanted, cached.get())) {
+            if (cached.isPresent() && upToDate.isUpToDate(wanted, cached.get())) {
                 return Optional.empty();
             }
             T object = wanted.make().get();
@@ -61,7 +61,7 @@ public final class Applier {
                 return refusal;
             }
             String digest = Digest.of(object);
-            if (cached.isEmpty() || !isSo(wanted, object, digest, cached.get())) {
+            if (cached.isEmpty() || !isUpToDate(wanted, object, digest, cached.get())) {
                 write(wanted, object, digest, cached);
             }
             return Optional.empty();
@@ -71,14 +71,14 @@ public final class Applier {
     }
 
     /** Asks the API server in a dry run whether it accepts an object. */
-    public <T extends HasMetadata> Optional<ApplyFailure> rehearse(DesiredObject<T> wanted) {
+    public <T extends HasMetadata> Optional<ApplyFailure> dryRun(DesiredObject<T> wanted) {
         Optional<T> cached = cached(wanted);
-        if (cached.isPresent() && settled.isSo(wanted, cached.get())) {
+        if (cached.isPresent() && upToDate.isUpToDate(wanted, cached.get())) {
             return Optional.empty();
         }
         T object = wanted.make().get();
         String digest = Digest.of(object);
-        if (cached.isPresent() && isSo(wanted, object, digest, cached.get())) {
+        if (cached.isPresent() && isUpToDate(wanted, object, digest, cached.get())) {
             return Optional.empty();
         }
         Refusal known = refusals.get(named(object));
@@ -86,7 +86,7 @@ public final class Applier {
             return Optional.of(known.failure());
         }
         try {
-            api.rehearse(object);
+            api.dryRun(object);
             return Optional.empty();
         } catch (KubernetesClientException e) {
             ApplyFailure failure = ApiErrors.failure(wanted.title(), e);
@@ -101,16 +101,16 @@ public final class Applier {
         return caches.get(wanted.kind(), wanted.namespace(), wanted.name());
     }
 
-    private <T extends HasMetadata> boolean isSo(DesiredObject<T> wanted, T object, String digest, T cached) {
+    private <T extends HasMetadata> boolean isUpToDate(DesiredObject<T> wanted, T object, String digest, T cached) {
         Map<String, String> annotations = cached.getMetadata().getAnnotations();
         if (annotations == null || !signature(object, digest).equals(annotations.get(Labels.APPLIED_HASH))) {
             return false;
         }
-        boolean same = settled.isSo(wanted, digest, cached)
+        boolean same = upToDate.isUpToDate(wanted, digest, cached)
                 || Drift.find(JSON.valueToTree(object), JSON.valueToTree(cached))
                         .isEmpty();
         if (same) {
-            settled.remember(wanted, digest, cached);
+            upToDate.remember(wanted, digest, cached);
         }
         return same;
     }
@@ -120,7 +120,7 @@ public final class Applier {
         LOG.debug("applied {}", wanted.title());
         warnOfDrift(wanted.title(), object, written);
         // Another apply would be an unnecessary write, whether the object is now as required or not.
-        settled.remember(wanted, digest, written);
+        upToDate.remember(wanted, digest, written);
         caches.remember(wanted.kind(), written, cached);
     }
 
@@ -226,13 +226,13 @@ public final class Applier {
             return refusal;
         }
         // If a user has removed the operator's labels, no cache contains the object any more.
-        giveLabelsBack(wanted, found.get());
+        restoreLabels(wanted, found.get());
         return Optional.of(
                 new ApplyFailure(ApplyFailure.Kind.StaleCache, object, object + " is not in the operator's cache yet"));
     }
 
     /** Writes only the labels, because the other fields were created without knowledge of this object. */
-    private <T extends HasMetadata> void giveLabelsBack(T wanted, T live) {
+    private <T extends HasMetadata> void restoreLabels(T wanted, T live) {
         Map<String, String> labels = wanted.getMetadata().getLabels();
         Map<String, String> kept =
                 Optional.ofNullable(live.getMetadata().getLabels()).orElse(Map.of());
@@ -243,7 +243,7 @@ public final class Applier {
 
     /** Removes the stored data about the objects of a resource. */
     public void forget(ResourceID owner) {
-        settled.forget(owner);
+        upToDate.forget(owner);
         refusals.keySet().removeIf(named -> named.owner().equals(owner));
     }
 

@@ -29,7 +29,7 @@ public final class BackgroundReads<T> {
     private final Map<ResourceID, Entry<T>> entries = new ConcurrentHashMap<>();
 
     /** @param at when the request has started, or when it has ended */
-    private record Entry<T>(Object question, Optional<T> result, Instant at, boolean running) {}
+    private record Entry<T>(Object query, Optional<T> result, Instant at, boolean running) {}
 
     /**
      * Creates an object without results.
@@ -54,17 +54,17 @@ public final class BackgroundReads<T> {
     /**
      * The last result; empty if there is none yet. If it is older than {@code lasts}, the request is sent again.
      *
-     * @param question what is asked: a result for another question is not used
+     * @param query what is asked: a result for another question is not used
      * @param request gets the last result, and returns the new one
      */
     public synchronized Optional<T> read(
-            ResourceID resource, Object question, Duration lasts, Function<Optional<T>, T> request) {
+            ResourceID resource, Object query, Duration lasts, Function<Optional<T>, T> request) {
         Entry<T> last = entries.get(resource);
-        boolean same = last != null && last.question().equals(question);
+        boolean same = last != null && last.query().equals(query);
         if (same && (last.running() || last.at().plus(lasts).isAfter(clock.instant()))) {
             return last.result();
         }
-        Entry<T> next = new Entry<>(question, same ? last.result() : Optional.empty(), clock.instant(), true);
+        Entry<T> next = new Entry<>(query, same ? last.result() : Optional.empty(), clock.instant(), true);
         entries.put(resource, next);
         workers.execute(() -> run(resource, next, request));
         return next.result();
@@ -80,7 +80,7 @@ public final class BackgroundReads<T> {
         }
         // Otherwise, the resource was deleted, or there is another question.
         boolean wanted =
-                entries.replace(resource, started, new Entry<>(started.question(), result, clock.instant(), false));
+                entries.replace(resource, started, new Entry<>(started.query(), result, clock.instant(), false));
         if (wanted && !result.map(meaning).equals(before.map(meaning))) {
             changed.accept(resource);
         }

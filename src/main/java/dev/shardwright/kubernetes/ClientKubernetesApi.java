@@ -25,12 +25,12 @@ public final class ClientKubernetesApi implements KubernetesApi {
 
     @Override
     public <T extends HasMetadata> T apply(T object) {
-        return TrimmedItemStore.lean(client.resource(object).patch(ServerSideApply.FORCED));
+        return TrimmedItemStore.trimmed(client.resource(object).patch(ServerSideApply.FORCED));
     }
 
     @Override
     public <T extends HasMetadata> T create(T object) {
-        return TrimmedItemStore.lean(client.resource(object).create());
+        return TrimmedItemStore.trimmed(client.resource(object).create());
     }
 
     @Override
@@ -38,12 +38,12 @@ public final class ClientKubernetesApi implements KubernetesApi {
             T object, Map<String, String> labels, Map<String, String> annotations) {
         String version = object.getMetadata().getResourceVersion();
         Map<String, Object> metadata = Map.of("resourceVersion", version, "labels", labels, "annotations", annotations);
-        return TrimmedItemStore.lean(client.resource(object)
+        return TrimmedItemStore.trimmed(client.resource(object)
                 .patch(ServerSideApply.MERGE, Serialization.asJson(Map.of("metadata", metadata))));
     }
 
     @Override
-    public void rehearse(HasMetadata object) {
+    public void dryRun(HasMetadata object) {
         client.resource(object).dryRun().patch(ServerSideApply.FORCED);
     }
 

@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 /**
  * A desired object. It is only created when it is needed: in most reconciles its inputs have not changed.
  *
- * @param follows all inputs: while they are equal, the object is the same
+ * @param inputs all inputs: while they are equal, the object is the same
  * @param make creates the object, with the same result each time
  */
 public record DesiredObject<T extends HasMetadata>(
-        Class<T> kind, String namespace, String name, Object follows, Supplier<? extends T> make) {
+        Class<T> kind, String namespace, String name, Object inputs, Supplier<? extends T> make) {
 
     /** A desired object that already exists. */
     public static <T extends HasMetadata> DesiredObject<T> of(Class<T> kind, T object) {

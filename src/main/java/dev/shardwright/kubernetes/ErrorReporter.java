@@ -131,10 +131,10 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
     }
 
     private Duration refused(R resource, Context<R> context, KubernetesClientException error) {
-        boolean lasting = Rejection.is(error);
+        boolean permanent = Rejection.is(error);
         Duration pause = pause(resource);
         String message = Rejection.message(error);
-        if (lasting) {
+        if (permanent) {
             String text = "The API server refuses a request that this resource needs: %s. The operator tries again with"
                     + " growing pauses of up to a minute.";
             write(resource, context, ConditionType.Stalled, ConditionReason.Rejected, text.formatted(message));

@@ -14,10 +14,10 @@ public final class InformerConfigurations {
         return on(kind, primary, new TrimmedItemStore<>());
     }
 
-    /** The same; {@code diet} removes more fields from each object. */
+    /** The same; {@code trimmer} removes more fields from each object. */
     public static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> on(
-            Class<R> kind, Class<? extends HasMetadata> primary, Consumer<? super R> diet) {
-        return on(kind, primary, new TrimmedItemStore<>(diet));
+            Class<R> kind, Class<? extends HasMetadata> primary, Consumer<? super R> trimmer) {
+        return on(kind, primary, new TrimmedItemStore<>(trimmer));
     }
 
     private static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> on(

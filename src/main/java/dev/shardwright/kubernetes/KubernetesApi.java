@@ -23,7 +23,7 @@ public interface KubernetesApi {
     <T extends HasMetadata> T patchMetadata(T object, Map<String, String> labels, Map<String, String> annotations);
 
     /** Asks the API server in a dry run whether it accepts the object. */
-    void rehearse(HasMetadata object);
+    void dryRun(HasMetadata object);
 
     /** Reads the object with the same kind, namespace and name from the API server. */
     <T extends HasMetadata> Optional<T> read(T like);

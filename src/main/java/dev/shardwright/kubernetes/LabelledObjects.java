@@ -38,10 +38,10 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
      * Adds a cache; the framework starts it.
      *
      * @param selector selects the objects
-     * @param diet removes fields from each object
+     * @param trimmer removes fields from each object
      */
-    public <T extends HasMetadata> void add(Class<T> kind, String selector, Consumer<? super T> diet) {
-        InformerEventSourceConfiguration.Builder<T> informer = InformerConfigurations.on(kind, primary, diet);
+    public <T extends HasMetadata> void add(Class<T> kind, String selector, Consumer<? super T> trimmer) {
+        InformerEventSourceConfiguration.Builder<T> informer = InformerConfigurations.on(kind, primary, trimmer);
         sources.put(
                 kind,
                 new InformerEventSource<>(

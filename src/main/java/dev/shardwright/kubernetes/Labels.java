@@ -54,7 +54,7 @@ public final class Labels {
     public static final String VERSION = Names.GROUP + "/version";
 
     /** Annotation on a StatefulSet without pods: how many nodes it had before the cluster was hibernated. */
-    public static final String ASLEEP = Names.GROUP + "/hibernated-replicas";
+    public static final String HIBERNATED_REPLICAS = Names.GROUP + "/hibernated-replicas";
 
     /**
      * Annotation on the claim of a master node that will be removed: the operator excluded the node from voting. The

@@ -123,12 +123,12 @@ public final class NamedSecrets implements AutoCloseable {
     }
 
     private void notifyUsers(ResourceID secret) {
-        Set<ResourceID> concerned;
+        Set<ResourceID> affected;
         synchronized (watched) {
             Watched w = watched.get(secret);
-            concerned = w == null ? Set.of() : Set.copyOf(w.users());
+            affected = w == null ? Set.of() : Set.copyOf(w.users());
         }
-        concerned.forEach(onChange);
+        affected.forEach(onChange);
     }
 
     private void release(ResourceID user, String name) {

@@ -12,17 +12,17 @@ import java.util.function.Supplier;
  * would change objects with the same names.
  */
 public final class ReconcileLock {
-    private final Set<ResourceID> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<ResourceID> inProgress = ConcurrentHashMap.newKeySet();
 
     /** The result of the reconcile; empty if another one for this name is in progress. Then nothing is done. */
-    public <T> Optional<T> run(ResourceID id, Supplier<T> pass) {
-        if (!underWay.add(id)) {
+    public <T> Optional<T> run(ResourceID id, Supplier<T> reconcile) {
+        if (!inProgress.add(id)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(pass.get());
+            return Optional.of(reconcile.get());
         } finally {
-            underWay.remove(id);
+            inProgress.remove(id);
         }
     }
 }

@@ -12,7 +12,7 @@ public final class Rejection {
     private static final int LONGEST = 900;
 
     /** Not found, conflict, gone, too many requests. */
-    private static final Set<Integer> PASSING = Set.of(404, 409, 410, 429);
+    private static final Set<Integer> TEMPORARY = Set.of(404, 409, 410, 429);
 
     /** The API server answers with 500 to an apply with fields that are unknown or not valid. */
     private static final List<String> INVALID = List.of(
@@ -25,7 +25,7 @@ public final class Rejection {
     /** Whether the same request will be refused again until a user changes something. */
     public static boolean is(KubernetesClientException e) {
         int code = e.getCode();
-        boolean refused = code >= BAD_REQUEST && code < SERVER_ERROR && !PASSING.contains(code);
+        boolean refused = code >= BAD_REQUEST && code < SERVER_ERROR && !TEMPORARY.contains(code);
         boolean invalid = code == SERVER_ERROR && INVALID.stream().anyMatch(String.valueOf(e.getMessage())::contains);
         return (refused || invalid) && !isNamespaceTerminating(e);
     }

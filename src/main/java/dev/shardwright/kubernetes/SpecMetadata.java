@@ -48,7 +48,7 @@ public final class SpecMetadata {
     }
 
     /** The metadata of a template with what the spec has now. */
-    public static ObjectMeta in(ElasticCluster cluster, ObjectMeta template) {
+    public static ObjectMeta applyTo(ElasticCluster cluster, ObjectMeta template) {
         CommonMetadata wanted = cluster.getSpec().metadata();
         Map<String, String> before = Copies.of(template.getAnnotations());
         boolean none = wanted.labels().isEmpty() && wanted.annotations().isEmpty();
@@ -72,7 +72,7 @@ public final class SpecMetadata {
     /** How an existing object must change to have what the spec has now; empty if it has it. */
     public static Optional<Change> change(ElasticCluster cluster, HasMetadata existing) {
         ObjectMeta now = existing.getMetadata();
-        ObjectMeta wanted = in(cluster, now);
+        ObjectMeta wanted = applyTo(cluster, now);
         if (wanted.equals(now)) {
             return Optional.empty();
         }

@@ -41,7 +41,7 @@ public final class StatusApply<R extends CustomResource<?, S>, S> {
         patch.getMetadata().setName(resource.getMetadata().getName());
         patch.getMetadata().setResourceVersion(resource.getMetadata().getResourceVersion());
         patch.setStatus(status);
-        return TrimmedItemStore.lean(
+        return TrimmedItemStore.trimmed(
                 client.resource(patch).subresource("status").patch(ServerSideApply.FORCED));
     }
 }

@@ -17,26 +17,26 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
      */
     public static final long PAGE = 200;
 
-    private final Consumer<? super R> diet;
+    private final Consumer<? super R> trimmer;
 
     public TrimmedItemStore() {
         this(object -> {});
     }
 
-    /** @param diet takes more away from each object */
-    public TrimmedItemStore(Consumer<? super R> diet) {
+    /** @param trimmer takes more away from each object */
+    public TrimmedItemStore(Consumer<? super R> trimmer) {
         super(Cache::metaNamespaceKeyFunc);
-        this.diet = diet;
+        this.trimmer = trimmer;
     }
 
     @Override
     public R put(String key, R object) {
-        diet.accept(object);
-        return super.put(key, lean(object));
+        trimmer.accept(object);
+        return super.put(key, trimmed(object));
     }
 
     /** The object without managed fields, and without reserved memory for fields that it does not have. */
-    public static <R extends HasMetadata> R lean(R object) {
+    public static <R extends HasMetadata> R trimmed(R object) {
         object.getMetadata().setManagedFields(List.of());
         UnknownFields.share(object);
         return object;

@@ -25,17 +25,17 @@ public final class UpToDateCache {
         }
     }
 
-    private record State(String name, Object follows, String digest, ObjectVersion version) {}
+    private record State(String name, Object inputs, String digest, ObjectVersion version) {}
 
     /** Whether neither the object nor the inputs of the desired one have changed. */
-    public boolean isSo(DesiredObject<?> wanted, HasMetadata seen) {
+    public boolean isUpToDate(DesiredObject<?> wanted, HasMetadata seen) {
         return state(wanted, seen)
-                .filter(s -> s.follows.equals(wanted.follows()) && s.version.equals(ObjectVersion.of(seen)))
+                .filter(s -> s.inputs.equals(wanted.inputs()) && s.version.equals(ObjectVersion.of(seen)))
                 .isPresent();
     }
 
     /** Whether the object has not changed, and the desired one has the same digest. */
-    public boolean isSo(DesiredObject<?> wanted, String digest, HasMetadata seen) {
+    public boolean isUpToDate(DesiredObject<?> wanted, String digest, HasMetadata seen) {
         return state(wanted, seen)
                 .filter(s -> s.digest.equals(digest) && s.version.equals(ObjectVersion.of(seen)))
                 .isPresent();
@@ -46,7 +46,7 @@ public final class UpToDateCache {
                 .map(owner -> states.computeIfAbsent(owner, o -> new ConcurrentHashMap<>()))
                 .ifPresent(own -> own.put(
                         Key.of(wanted, seen),
-                        new State(wanted.name(), wanted.follows(), digest, ObjectVersion.of(seen))));
+                        new State(wanted.name(), wanted.inputs(), digest, ObjectVersion.of(seen))));
     }
 
     public void forget(ResourceID resource) {

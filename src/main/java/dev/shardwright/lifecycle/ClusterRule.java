@@ -38,18 +38,18 @@ final class ClusterRule {
      * Why an index cannot be merged now; empty if each disk has enough space. While a merge is in progress, the index needs
      * its space twice. Closing and deleting an index need no space, so full disks do not prevent them.
      */
-    static Optional<String> fullDisk(Room room, IndexSegments index) {
-        if (room.disks().isEmpty()) {
+    static Optional<String> fullDisk(Room capacity, IndexSegments index) {
+        if (capacity.disks().isEmpty()) {
             return Optional.of("the cluster does not report its disks");
         }
-        return room.disks().stream()
-                .filter(disk -> left(disk, room) < index.bytesOnNode() + disk.total() / PART)
+        return capacity.disks().stream()
+                .filter(disk -> left(disk, capacity) < index.bytesOnNode() + disk.total() / PART)
                 .findFirst()
                 .map(disk -> "the disk of node " + disk.node() + " is near the low watermark: the merge needs up to "
                         + Math.ceilDiv(index.bytesOnNode() + disk.total() / PART, GIGABYTE) + " GB below it");
     }
 
-    private static long left(NodeDisk disk, Room room) {
-        return disk.available() - room.low().free(disk.total());
+    private static long left(NodeDisk disk, Room capacity) {
+        return disk.available() - capacity.low().free(disk.total());
     }
 }

@@ -27,7 +27,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final RepositoryClusters clusters;
-    private final StartupGracePeriod beginning;
+    private final StartupGracePeriod gracePeriod;
     private final EventWriter events;
 
     /** @param changed called with each IndexLifecycle whose Secrets have changed */
@@ -37,7 +37,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
         this.clock = clock;
         this.directory = directory;
         this.clusters = new RepositoryClusters(client, directory, changed);
-        this.beginning = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
+        this.gracePeriod = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
         this.events = new EventWriter(client);
     }
 
@@ -48,7 +48,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public boolean mayNotKnowCluster(IndexLifecycle lifecycle) {
-        return beginning.mayNotKnow(cluster(lifecycle));
+        return gracePeriod.mayNotKnow(cluster(lifecycle));
     }
 
     @Override

@@ -152,9 +152,9 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept) {
                     } else if (!index.open()) {
                         return Optional.of(new Step(Action.Open, index, deletion.at(), Optional.empty()));
                     } else {
-                        Optional<String> objection = SnapshotRule.uncounted(index, found);
-                        objection.ifPresent(why -> keep(index, LifecycleReason.AwaitsSnapshot, why));
-                        return objection.isEmpty()
+                        Optional<String> blocker = SnapshotRule.uncounted(index, found);
+                        blocker.ifPresent(why -> keep(index, LifecycleReason.AwaitsSnapshot, why));
+                        return blocker.isEmpty()
                                 ? Optional.of(new Step(Action.Delete, index, deletion.at(), Optional.of(found)))
                                 : Optional.empty();
                     }

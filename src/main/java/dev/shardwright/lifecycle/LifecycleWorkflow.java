@@ -95,8 +95,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         ParsedSpec parsed = ParsedSpec.of(spec);
         if (isDeletionPending()) {
             run.repeatAfter(BUSY);
-        } else if (!parsed.flaws().isEmpty()) {
-            run.write(report().idle("False", LifecycleReason.InvalidSpec, String.join("; ", parsed.flaws())));
+        } else if (!parsed.problems().isEmpty()) {
+            run.write(report().idle("False", LifecycleReason.InvalidSpec, String.join("; ", parsed.problems())));
             run.repeatAfter(LATEST);
         } else if (spec.paused()) {
             run.write(report().idle("True", LifecycleReason.Paused, "spec.paused is true: nothing is changed"));
@@ -203,10 +203,10 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
      */
     private void optimize(Step step, LifecyclePlan plan) {
         IndexDetails index = step.index();
-        Room room = cluster.ask(DataApi::room);
+        Room capacity = cluster.ask(DataApi::capacity);
         Optional<String> obstacle = cluster.require(api -> api.segments(List.of(index.name()))).stream()
                 .findFirst()
-                .map(segments -> ClusterRule.fullDisk(room, segments))
+                .map(segments -> ClusterRule.fullDisk(capacity, segments))
                 .orElse(Optional.of("its shards did not answer"));
         if (obstacle.isPresent()) {
             failed(step, LifecycleReason.ChangeFailed, obstacle.get(), RETRY);
@@ -235,11 +235,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             run.write(report().starting(plan, started(step, COMPARE)));
         }
         Optional<Counted> documents = step.requiredSnapshot().map(requiredSnapshot -> count(index));
-        Optional<String> objection = step.requiredSnapshot()
-                .flatMap(requiredSnapshot -> SnapshotRule.objection(
+        Optional<String> blocker = step.requiredSnapshot()
+                .flatMap(requiredSnapshot -> SnapshotRule.blocker(
                         index, requiredSnapshot, documents.orElseThrow(), stored(requiredSnapshot)));
-        if (objection.isPresent()) {
-            failed(step, LifecycleReason.AwaitsSnapshot, objection.get(), LATEST);
+        if (blocker.isPresent()) {
+            failed(step, LifecycleReason.AwaitsSnapshot, blocker.get(), LATEST);
             return;
         }
         LifecyclePlan again = plan(parsed);
@@ -278,7 +278,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 step.index().uuid(),
                 Timestamps.text(run.now()),
                 documents
-                        .map(counted -> ((Counted.Of) counted).tally().documents())
+                        .map(counted -> ((Counted.Of) counted).count().documents())
                         .orElse(null),
                 step.requiredSnapshot().map(RequiredSnapshot.Found::name).orElse(null));
     }

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param optimizeAfter the ages in the rules; empty if there is no such rule
  * @param names the date in the names of indices; empty if the age has another source
  * @param quietTime empty if indices can be changed at any time
- * @param flaws the messages about invalid fields
+ * @param problems the messages about invalid fields
  */
 record ParsedSpec(
         Optional<TemporalAmount> optimizeAfter,
@@ -33,28 +33,28 @@ record ParsedSpec(
         Optional<TemporalAmount> deleteAfter,
         Optional<NameDate> names,
         Optional<QuietTime> quietTime,
-        List<String> flaws) {
+        List<String> problems) {
     private static final Pattern AGE = Pattern.compile("([1-9][0-9]{0,5})(h|d|w|mo|y)");
 
     /** Any time: to compare ages. */
     private static final Instant START = Instant.EPOCH;
 
     static ParsedSpec of(IndexLifecycleSpec spec) {
-        List<String> flaws = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         LifecycleRules rules = spec.rules();
-        Optional<TemporalAmount> optimize = age("optimizeAfter", rules.optimizeAfter(), flaws);
-        Optional<TemporalAmount> close = age("closeAfter", rules.closeAfter(), flaws);
-        Optional<TemporalAmount> delete = age("deleteAfter", rules.deleteAfter(), flaws);
-        checkOrder("optimizeAfter", optimize, "closeAfter", close, flaws);
-        checkOrder("optimizeAfter", optimize, "deleteAfter", delete, flaws);
-        checkOrder("closeAfter", close, "deleteAfter", delete, flaws);
+        Optional<TemporalAmount> optimize = age("optimizeAfter", rules.optimizeAfter(), problems);
+        Optional<TemporalAmount> close = age("closeAfter", rules.closeAfter(), problems);
+        Optional<TemporalAmount> delete = age("deleteAfter", rules.deleteAfter(), problems);
+        checkOrder("optimizeAfter", optimize, "closeAfter", close, problems);
+        checkOrder("optimizeAfter", optimize, "deleteAfter", delete, problems);
+        checkOrder("closeAfter", close, "deleteAfter", delete, problems);
         return new ParsedSpec(
                 optimize,
                 close,
                 delete,
-                names(spec.age(), flaws),
-                Optional.ofNullable(spec.quietHours()).flatMap(hours -> quietTime(hours, flaws)),
-                List.copyOf(flaws));
+                names(spec.age(), problems),
+                Optional.ofNullable(spec.quietHours()).flatMap(hours -> quietTime(hours, problems)),
+                List.copyOf(problems));
     }
 
     /** When an index reaches an age. Years and months are those of the calendar. */
@@ -62,13 +62,13 @@ record ParsedSpec(
         return since.atZone(ZoneOffset.UTC).plus(age).toInstant();
     }
 
-    private static Optional<TemporalAmount> age(String field, String text, List<String> flaws) {
+    private static Optional<TemporalAmount> age(String field, String text, List<String> problems) {
         if (text == null) {
             return Optional.empty();
         }
         Matcher parts = AGE.matcher(text);
         if (!parts.matches()) {
-            flaws.add("spec.rules." + field + ": '" + text
+            problems.add("spec.rules." + field + ": '" + text
                     + "' is not valid: use a number with h, d, w, mo or y, for example 365d");
             return Optional.empty();
         }
@@ -88,30 +88,30 @@ record ParsedSpec(
             Optional<TemporalAmount> one,
             String later,
             Optional<TemporalAmount> other,
-            List<String> flaws) {
+            List<String> problems) {
         if (one.isPresent() && other.isPresent() && !after(START, one.get()).isBefore(after(START, other.get()))) {
-            flaws.add("spec.rules." + earlier + " must be shorter than " + later);
+            problems.add("spec.rules." + earlier + " must be shorter than " + later);
         }
     }
 
-    private static Optional<NameDate> names(IndexAge age, List<String> flaws) {
+    private static Optional<NameDate> names(IndexAge age, List<String> problems) {
         if (age.from() != AgeSource.Name) {
             return Optional.empty();
         }
         try {
             return Optional.of(NameDate.of(Optional.ofNullable(age.pattern()).orElse(NameDate.USUAL)));
         } catch (IllegalArgumentException e) {
-            flaws.add("spec.age.pattern: " + e.getMessage());
+            problems.add("spec.age.pattern: " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static Optional<QuietTime> quietTime(QuietHours hours, List<String> flaws) {
+    private static Optional<QuietTime> quietTime(QuietHours hours, List<String> problems) {
         try {
             return Optional.of(new QuietTime(
                     LocalTime.parse(hours.start()), LocalTime.parse(hours.end()), ZoneId.of(hours.timeZone())));
         } catch (DateTimeException e) {
-            flaws.add("spec.quietHours: start and end must be times such as \"22:00\", and timeZone a name such as"
+            problems.add("spec.quietHours: start and end must be times such as \"22:00\", and timeZone a name such as"
                     + " Europe/Berlin");
             return Optional.empty();
         }

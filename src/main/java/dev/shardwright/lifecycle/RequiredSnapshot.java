@@ -52,7 +52,7 @@ sealed interface RequiredSnapshot {
         if (!lifecycle.getSpec().sharesClusterWith(repository.get().getSpec())) {
             return new Missing(schedule + " takes snapshots of another cluster: correct requireSnapshot.scheduleName");
         }
-        return Readiness.objection(repository.get())
+        return Readiness.blocker(repository.get())
                 .<RequiredSnapshot>map(Missing::new)
                 .orElseGet(() -> counts.<RequiredSnapshot>map(
                                 known -> new Found(newest.get(), Registration.name(repository.get()), known))

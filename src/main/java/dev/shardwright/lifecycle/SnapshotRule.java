@@ -40,15 +40,15 @@ final class SnapshotRule {
      * @param now the documents of the index, counted after it was blocked for writes
      * @param stored the snapshot in the repository, if it exists
      */
-    static Optional<String> objection(
+    static Optional<String> blocker(
             IndexDetails index, RequiredSnapshot.Found requiredSnapshot, Counted now, Optional<SnapshotInfo> stored) {
         return uncounted(index, requiredSnapshot)
                 .or(() -> missing(index, requiredSnapshot, stored))
                 .or(() -> switch (now) {
                     case Counted.Not(var why) -> Optional.of("its documents cannot be counted: " + why);
-                    case Counted.Of(var tally) ->
+                    case Counted.Of(var documentCount) ->
                         difference(
-                                tally, requiredSnapshot.counts().indices().get(index.name()), requiredSnapshot.name());
+                                documentCount, requiredSnapshot.counts().indices().get(index.name()), requiredSnapshot.name());
                 });
     }
 

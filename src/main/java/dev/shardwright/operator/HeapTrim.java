@@ -18,14 +18,14 @@ import java.util.function.LongSupplier;
 @Singleton
 public class HeapTrim {
     /** How often the heap size is checked. */
-    static final Duration LOOK = Duration.ofSeconds(15);
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
     private static final double GROWN = 1.1;
     private static final long SLACK = 12L << 20;
 
     private final LongSupplier committed;
     private final Runnable collect;
-    private Future<?> looks;
+    private Future<?> checks;
     private long kept;
 
     HeapTrim() {
@@ -38,17 +38,17 @@ public class HeapTrim {
     }
 
     void start(@Observes StartupEvent event) {
-        looks = Executors.newSingleThreadScheduledExecutor(
+        checks = Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("heap-trim").factory())
-                .scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent event) {
-        looks.cancel(false);
+        checks.cancel(false);
     }
 
     /** Starts a full collection if the heap has grown by about a tenth. It takes half a second with 1,000 clusters. */
-    public void look() {
+    public void check() {
         if (committed.getAsLong() > kept * GROWN + SLACK) {
             collect.run();
             kept = committed.getAsLong();

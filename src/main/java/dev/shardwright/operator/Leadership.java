@@ -49,7 +49,7 @@ public class Leadership {
     private static final Duration RETRY = Duration.ofMillis(1300);
 
     /** Reconciles end by themselves. One that does not end must not block the stop of the operator forever. */
-    private static final Duration PASSES_END = Duration.ofSeconds(9);
+    private static final Duration RECONCILES_TIMEOUT = Duration.ofSeconds(9);
 
     private static final int BEFORE_THE_FRAMEWORK = 1;
     private static final int AFTER_THE_FRAMEWORK = 10_000;
@@ -73,7 +73,7 @@ public class Leadership {
                 clock,
                 System::nanoTime,
                 () -> own().map(Leadership::renewed),
-                look -> Thread.ofVirtual().name("lease-look").start(look),
+                read -> Thread.ofVirtual().name("lease-look").start(read),
                 this::halt);
     }
 
@@ -88,7 +88,7 @@ public class Leadership {
                 .withRetryPeriod(RETRY)
                 // Otherwise the exit would wait for the stop of which it is a part.
                 .withExitOnStopLeading(false)
-                .withLeaderCallbacks(new LeaderCallbacks(this::won, this::lost, leader -> {}))
+                .withLeaderCallbacks(new LeaderCallbacks(this::onElected, this::lost, leader -> {}))
                 .build();
     }
 
@@ -97,8 +97,8 @@ public class Leadership {
      * leader at once, without a check whether another replica has acquired the lease. So the lease is released first,
      * and then acquired as usual.
      */
-    void beginAnew(@Observes @Priority(BEFORE_THE_FRAMEWORK) StartupEvent event) {
-        untilAnswered(this::giveBack, Duration.ofSeconds(1));
+    void onStartup(@Observes @Priority(BEFORE_THE_FRAMEWORK) StartupEvent event) {
+        untilAnswered(this::releaseLease, Duration.ofSeconds(1));
     }
 
     /**
@@ -124,14 +124,14 @@ public class Leadership {
     void endWork(
             @Observes @Priority(BEFORE_THE_FRAMEWORK) ShutdownEvent event,
             Operator operator,
-            RunningReconciles passes,
+            RunningReconciles reconciles,
             ConnectionPool connections)
             throws Exception {
         stopping = true;
         List<Controller<?>> controllers = new ArrayList<>();
         operator.getRegisteredControllers().forEach(c -> controllers.add((Controller<?>) c));
         controllers.forEach(Controller::stop);
-        ended = passes.awaitEnd(PASSES_END);
+        ended = reconciles.awaitEnd(RECONCILES_TIMEOUT);
         for (Controller<?> controller : controllers) {
             if (controller.getReconciler() instanceof AutoCloseable worker) {
                 worker.close();
@@ -141,14 +141,14 @@ public class Leadership {
     }
 
     /** If a reconcile has not ended, it may still write. Then the lease is not released, and expires. */
-    void release(@Observes @Priority(AFTER_THE_FRAMEWORK) ShutdownEvent event, RunningReconciles passes) {
-        if (!ended || !passes.none()) {
+    void release(@Observes @Priority(AFTER_THE_FRAMEWORK) ShutdownEvent event, RunningReconciles reconciles) {
+        if (!ended || !reconciles.none()) {
             LOG.warn("a reconcile is still running: the lease is not released, and the next leader must wait until"
                     + " it expires");
             return;
         }
         try {
-            giveBack();
+            releaseLease();
         } catch (KubernetesClientException e) {
             LOG.warn(
                     "the lease could not be released, and the next leader must wait until it expires: {}",
@@ -156,7 +156,7 @@ public class Leadership {
         }
     }
 
-    private void giveBack() {
+    private void releaseLease() {
         own().ifPresent(lease -> {
             try {
                 client.resource(free(lease)).update();
@@ -192,9 +192,9 @@ public class Leadership {
     }
 
     /** If the operator is about to stop, it does not become the leader. */
-    private void won() {
+    private void onElected() {
         if (stopping) {
-            giveBack();
+            releaseLease();
             halt();
         }
         watchdog.start();

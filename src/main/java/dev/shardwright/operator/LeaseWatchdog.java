@@ -24,15 +24,15 @@ public final class LeaseWatchdog {
     static final Duration LONGEST = Duration.ofSeconds(12);
 
     /** A lease that is renewed in time never has this age. Above it, the lease is read at every check. */
-    static final Duration WORRYING = Duration.ofSeconds(6);
+    static final Duration OVERDUE = Duration.ofSeconds(6);
 
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final int TICKS_A_LOOK = 3;
+    private static final int TICKS_PER_READ = 3;
 
     private final InstantSource clock;
     private final LongSupplier nanos;
     private final Supplier<Optional<Instant>> renewed;
-    private final Executor looks;
+    private final Executor reads;
     private final Runnable end;
     private long tick;
     private Seen last;
@@ -46,19 +46,19 @@ public final class LeaseWatchdog {
      * @param nanos a monotonic clock: {@link System#nanoTime()}
      * @param renewed when the lease was last renewed according to the API server; empty if another replica has it; may
      *     throw an exception or take long
-     * @param looks runs each check on its own thread, so that a check that does not end does not prevent others
+     * @param reads runs each check on its own thread, so that a check that does not end does not prevent others
      * @param end ends the process at once
      */
     public LeaseWatchdog(
             InstantSource clock,
             LongSupplier nanos,
             Supplier<Optional<Instant>> renewed,
-            Executor looks,
+            Executor reads,
             Runnable end) {
         this.clock = clock;
         this.nanos = nanos;
         this.renewed = renewed;
-        this.looks = looks;
+        this.reads = reads;
         this.end = end;
         this.last = new Seen(clock.instant(), nanos.getAsLong());
     }
@@ -83,8 +83,8 @@ public final class LeaseWatchdog {
                                 + " the operator exits immediately",
                         age.toSeconds());
                 end.run();
-            } else if (tick++ % TICKS_A_LOOK == 0 || age.compareTo(WORRYING) > 0) {
-                looks.execute(this::look);
+            } else if (tick++ % TICKS_PER_READ == 0 || age.compareTo(OVERDUE) > 0) {
+                reads.execute(this::readLease);
             }
         } catch (RuntimeException e) {
             LOG.error("the lease cannot be monitored: the operator exits immediately", e);
@@ -92,17 +92,17 @@ public final class LeaseWatchdog {
         }
     }
 
-    private void look() {
+    private void readLease() {
         long asked = nanos.getAsLong();
         try {
-            renewed.get().ifPresent(at -> saw(new Seen(at, asked)));
+            renewed.get().ifPresent(at -> recordRenewal(new Seen(at, asked)));
         } catch (RuntimeException e) {
             LOG.debug("the lease could not be read", e);
         }
     }
 
     /** Any other renewal time is newer: the clock may have been set back. Answers can arrive in any order. */
-    private synchronized void saw(Seen seen) {
+    private synchronized void recordRenewal(Seen seen) {
         if (seen.nanos() - last.nanos() > 0 && !seen.renewed().equals(last.renewed())) {
             last = seen;
         }

@@ -33,14 +33,14 @@ public class OperatorBeans {
     @Produces
     @Singleton
     @Typed(RunningReconciles.class)
-    RunningReconciles passes() {
+    RunningReconciles reconciles() {
         return new RunningReconciles();
     }
 
     /** The metrics of the framework: reconciles by kind. Metrics by resource would add 90 lines for each resource. */
     @Produces
     @Singleton
-    Metrics metrics(MeterRegistry registry, RunningReconciles passes) {
-        return new AggregatedMetrics(List.of(MicrometerMetrics.withoutPerResourceMetrics(registry), passes));
+    Metrics metrics(MeterRegistry registry, RunningReconciles reconciles) {
+        return new AggregatedMetrics(List.of(MicrometerMetrics.withoutPerResourceMetrics(registry), reconciles));
     }
 }

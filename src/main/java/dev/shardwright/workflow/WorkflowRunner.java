@@ -41,17 +41,17 @@ public final class WorkflowRunner implements AutoCloseable {
      * @return whether the workflow has finished
      */
     public synchronized <R extends CustomResource<?, S>, S> boolean run(
-            ResourceID who,
+            ResourceID id,
             String name,
             WorkflowResource<R, S> resource,
             Function<WorkflowRun<R, S>, Workflow<S>> workflow) {
-        Task task = tasks.get(who);
+        Task task = tasks.get(id);
         boolean same = task != null && task.name.equals(name);
         if (same && task.state == State.Finished) {
             return true;
         }
         if (task == null || task.state != State.Running) {
-            start(who, new Task(name), resource, workflow);
+            start(id, new Task(name), resource, workflow);
         } else if (same) {
             task.wakeUp();
         } else {
@@ -61,8 +61,8 @@ public final class WorkflowRunner implements AutoCloseable {
     }
 
     /** Stops the workflow of a resource and removes its data. */
-    public synchronized void forget(ResourceID who) {
-        Optional.ofNullable(tasks.remove(who)).ifPresent(Task::stop);
+    public synchronized void forget(ResourceID id) {
+        Optional.ofNullable(tasks.remove(id)).ifPresent(Task::stop);
     }
 
     /** Stops all workflows. No status is written afterwards. */
@@ -86,19 +86,19 @@ public final class WorkflowRunner implements AutoCloseable {
     }
 
     private <R extends CustomResource<?, S>, S> void start(
-            ResourceID who,
+            ResourceID id,
             Task task,
             WorkflowResource<R, S> resource,
             Function<WorkflowRun<R, S>, Workflow<S>> workflow) {
         if (closed) {
             return;
         }
-        tasks.put(who, task);
-        task.thread = Thread.ofVirtual().name(task.name + " " + who).start(() -> {
+        tasks.put(id, task);
+        task.thread = Thread.ofVirtual().name(task.name + " " + id).start(() -> {
             try {
                 task.execute(new WorkflowRun<>(workflow, resource, task));
             } finally {
-                ended.accept(who);
+                ended.accept(id);
             }
         });
     }

@@ -50,23 +50,23 @@ class CertificateChecksTest {
         assertThat(CHECKS.expiresSoon(AUTHORITY, NOW)).isFalse();
         assertThat(CHECKS.expiresSoon(AUTHORITY, NOW.plus(YEAR.multipliedBy(2))))
                 .isTrue();
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW))
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW))
                 .isEmpty();
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW.plus(YEAR)))
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW.plus(YEAR)))
                 .contains(Flaw.EXPIRED);
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW.minus(YEAR)))
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW.minus(YEAR)))
                 .contains(Flaw.NOT_YET_VALID);
     }
 
     @RepeatedTest(2)
     void suppliedCertificateWithAndWithoutItsPartsAreTwoQuestions() {
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW))
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW))
                 .isEmpty();
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.of("none"))
-                        .flaw(NOW))
+                        .problem(NOW))
                 .contains(Flaw.AUTHORITY_UNREADABLE);
-        assertThat(supplied(Optional.empty(), Optional.empty()).flaw(NOW)).contains(Flaw.KEY_MISSING);
-        assertThat(supplied(Optional.of(TWIN.privateKeyPem()), Optional.empty()).flaw(NOW))
+        assertThat(supplied(Optional.empty(), Optional.empty()).problem(NOW)).contains(Flaw.KEY_MISSING);
+        assertThat(supplied(Optional.of(TWIN.privateKeyPem()), Optional.empty()).problem(NOW))
                 .contains(Flaw.KEY_MISMATCH);
     }
 

@@ -61,7 +61,7 @@ class FileRealmTest {
     void namesThatWouldBreakTheFiles(String name) {
         InvalidRealmException user = refused(List.of(new RealmUser(name, HASH, List.of())));
         assertThat(user).hasMessageStartingWith("the user name ");
-        assertThat(user.culprit()).isEqualTo(name);
+        assertThat(user.invalidName()).isEqualTo(name);
         assertThat(user).hasMessageNotContaining("\n");
         InvalidRealmException role = refused(List.of(new RealmUser("u", HASH, List.of(name))));
         assertThat(role).hasMessageStartingWith("a role name ");
@@ -72,7 +72,7 @@ class FileRealmTest {
         assertThat(refused(List.of(ELASTIC, ELASTIC))).hasMessageContaining("is defined twice");
         InvalidRealmException role = refused(List.of(), role("a"), role("a"));
         assertThat(role).hasMessageContaining("is also defined elsewhere");
-        assertThat(role.culprit()).isEqualTo("a");
+        assertThat(role.invalidName()).isEqualTo("a");
         assertThat(refused(List.of(), role("shardwright_probe"))).hasMessageContaining("is also defined elsewhere");
     }
 
@@ -99,7 +99,7 @@ class FileRealmTest {
     void documentsThatAreNoRoles(String yaml) {
         InvalidRealmException refused = refused(List.of(), new RoleDocument("my-roles", yaml));
         assertThat(refused).hasMessageStartingWith("the roles of my-roles are not valid");
-        assertThat(refused.culprit()).isEqualTo("my-roles");
+        assertThat(refused.invalidName()).isEqualTo("my-roles");
     }
 
     private static RoleDocument role(String name) {

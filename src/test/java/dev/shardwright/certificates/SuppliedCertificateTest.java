@@ -88,7 +88,7 @@ class SuppliedCertificateTest {
     void saysWhatIsWrong(Case c) {
         assertThat(SuppliedCertificate.of(
                                 Optional.ofNullable(c.crt()), Optional.ofNullable(c.key()), Optional.ofNullable(c.ca()))
-                        .flaw(c.now()))
+                        .problem(c.now()))
                 .isEqualTo(Optional.ofNullable(c.flaw()));
     }
 
@@ -107,7 +107,7 @@ class SuppliedCertificateTest {
             assertThat(traditional(keys)).doesNotContain("BEGIN PRIVATE KEY");
             for (String key : List.of(pkcs8(keys), traditional(keys))) {
                 assertThat(SuppliedCertificate.of(Optional.of(crt), Optional.of(key), Optional.empty())
-                                .flaw(NOW))
+                                .problem(NOW))
                         .as(key.lines().findFirst().orElseThrow())
                         .isEmpty();
             }

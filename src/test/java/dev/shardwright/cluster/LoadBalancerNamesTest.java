@@ -34,7 +34,7 @@ class LoadBalancerNamesTest {
     void addressesAreAddedToThoseOfTheSpec() {
         ElasticCluster cluster = Fixtures.clusterWith(
                 "http: {service: {type: LoadBalancer}, tls: {subjectAltNames: [search.example.org]}}");
-        ElasticCluster more = LoadBalancerNames.in(cluster, Optional.of(SERVICE));
+        ElasticCluster more = LoadBalancerNames.addTo(cluster, Optional.of(SERVICE));
         assertThat(more.getSpec().http().tls().subjectAltNames())
                 .containsExactly("search.example.org", "a1.elb.example.com", "203.0.113.9");
         assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst(), OptionalInt.empty())
@@ -46,10 +46,10 @@ class LoadBalancerNamesTest {
     @Test
     void othersStayAsTheyAre() {
         ElasticCluster balanced = Fixtures.clusterWith("http: {service: {type: LoadBalancer}}");
-        assertThat(LoadBalancerNames.in(balanced, Optional.empty())).isSameAs(balanced);
-        assertThat(LoadBalancerNames.in(balanced, Optional.of(new ServiceBuilder().build())))
+        assertThat(LoadBalancerNames.addTo(balanced, Optional.empty())).isSameAs(balanced);
+        assertThat(LoadBalancerNames.addTo(balanced, Optional.of(new ServiceBuilder().build())))
                 .isSameAs(balanced);
         ElasticCluster plain = Fixtures.cluster();
-        assertThat(LoadBalancerNames.in(plain, Optional.of(SERVICE))).isSameAs(plain);
+        assertThat(LoadBalancerNames.addTo(plain, Optional.of(SERVICE))).isSameAs(plain);
     }
 }

@@ -289,9 +289,9 @@ public final class Scene {
     /** The nodes whose claims grow to the size that the spec has for their pool now. */
     public List<String> grown(String pool, String size) {
         wantedPools = wantedPools.replaceAll("(name: " + pool + ",.*size: )1Gi", "$1" + size);
-        return plan().effects().stream()
+        return plan().actions().stream()
                 .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).shaped())
+                .map(e -> ((KubernetesAction.ShapeClaim) e).desired())
                 .filter(c -> new Quantity(size)
                         .equals(c.getSpec().getResources().getRequests().get("storage")))
                 .map(c -> Names.nodeOf(c.getMetadata().getName()))
@@ -316,7 +316,7 @@ public final class Scene {
 
     /** The nodes whose pods are deleted now. */
     public List<String> replaced() {
-        return plan().effects().stream()
+        return plan().actions().stream()
                 .filter(KubernetesAction.ReplacePod.class::isInstance)
                 .map(e -> ((KubernetesAction.ReplacePod) e).pod().getMetadata().getName())
                 .toList();
@@ -340,9 +340,9 @@ public final class Scene {
     /** Annotations that are to be on the claims that are written, by node. */
     public Map<String, Optional<String>> marks() {
         Map<String, Optional<String>> all = new HashMap<>();
-        plan().effects().stream()
+        plan().actions().stream()
                 .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).shaped().getMetadata())
+                .map(e -> ((KubernetesAction.ShapeClaim) e).desired().getMetadata())
                 .forEach(m -> all.put(
                         Names.nodeOf(m.getName()),
                         Optional.ofNullable(m.getAnnotations().get(Labels.VOTE_WITHDRAWN))));

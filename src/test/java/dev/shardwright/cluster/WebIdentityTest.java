@@ -29,7 +29,7 @@ class WebIdentityTest {
 
     @Test
     void tokenIsWhereThePluginLooksForIt() {
-        PodTemplateSpec template = template(WebIdentity.in(
+        PodTemplateSpec template = template(WebIdentity.addTo(
                 Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}"))));
 
         Container elasticsearch = elasticsearch(template);
@@ -56,7 +56,7 @@ class WebIdentityTest {
     @Test
     void roleMayComeFromElsewhere() {
         PodTemplateSpec template =
-                template(WebIdentity.in(Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity}"))));
+                template(WebIdentity.addTo(Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity}"))));
         assertThat(variables(elasticsearch(template)))
                 .doesNotContainKey("AWS_ROLE_ARN")
                 .containsKey("AWS_WEB_IDENTITY_TOKEN_FILE");
@@ -69,8 +69,8 @@ class WebIdentityTest {
                 repository("keys", "{type: Static, secretName: keys}"),
                 repository("first", "{type: WebIdentity, roleArn: '" + ROLE + "'}"),
                 repository("second", "{type: WebIdentity, roleArn: 'arn:aws:iam::1:role/other'}"));
-        assertThat(WebIdentity.decisive(both)).contains(both.get(1));
-        assertThat(variables(elasticsearch(template(WebIdentity.in(Fixtures.cluster(), both)))))
+        assertThat(WebIdentity.identitySource(both)).contains(both.get(1));
+        assertThat(variables(elasticsearch(template(WebIdentity.addTo(Fixtures.cluster(), both)))))
                 .containsEntry("AWS_ROLE_ARN", ROLE);
     }
 
@@ -79,9 +79,9 @@ class WebIdentityTest {
     @ValueSource(strings = {"{type: InstanceRole}", "{type: Static, secretName: keys}"})
     void otherCredentialsChangeNoPod(String credentials) {
         ElasticCluster cluster = Fixtures.cluster();
-        assertThat(WebIdentity.in(cluster, List.of(repository("s3", credentials))))
+        assertThat(WebIdentity.addTo(cluster, List.of(repository("s3", credentials))))
                 .isSameAs(cluster);
-        assertThat(WebIdentity.in(cluster, List.of())).isSameAs(cluster);
+        assertThat(WebIdentity.addTo(cluster, List.of())).isSameAs(cluster);
     }
 
     @Test
@@ -91,7 +91,7 @@ class WebIdentityTest {
                 "roles: [data, ingest], podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name:"
                         + " AWS_ROLE_SESSION_NAME, value: mine}, {name: A, value: b}]}]}}"));
         ElasticCluster with =
-                WebIdentity.in(cluster, List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}")));
+                WebIdentity.addTo(cluster, List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}")));
         NodePool data = with.getSpec().nodePools().stream()
                 .filter(p -> !p.podTemplate().isEmpty() && p.holdsShards())
                 .findFirst()
@@ -105,7 +105,7 @@ class WebIdentityTest {
     /** The digest is the name of a revision. If another release merges in another way, all pods restart. */
     @Test
     void mergedPodTemplateHasTheSameDigestInEveryRelease() {
-        ElasticCluster cluster = WebIdentity.in(
+        ElasticCluster cluster = WebIdentity.addTo(
                 Fixtures.clusterOfPool("""
                         podTemplate:
                           metadata: {labels: {team: search}}

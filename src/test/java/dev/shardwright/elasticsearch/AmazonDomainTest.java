@@ -101,7 +101,7 @@ class AmazonDomainTest {
             api.shardStates(List.of("a", "b'(c)!~$&;=:@", "ä 日本"));
             api.count("orders+1");
             api.sample("orders", 5);
-            api.room();
+            api.capacity();
             api.startSnapshot(
                     "r", "s", new NewSnapshot(List.of("a", "b"), true, false, false, List.of(), Map.of("k", "ü")));
             api.deleteSnapshot("r", "s");
@@ -192,7 +192,7 @@ class AmazonDomainTest {
         try (HttpData api = as(keys("AKIA", "secret"))) {
             Reply<Verdict<ElasticsearchApi.Done>> reply = api.putRepository("cs-automated", "s3", Map.of());
             assertThat(reply.asOptional()).get().isInstanceOfSatisfying(Refused.class, refused -> assertThat(
-                            refused.complaint().reason())
+                            refused.error().reason())
                     .isEqualTo("Amazon's service does not allow this request"));
         }
     }

@@ -14,7 +14,7 @@ class HttpRoomTest extends OneDataServerTest {
     @Test
     void understandsTheRoom() {
         server.answers(200, IndexAnswers.ROOM_8_19);
-        Room room = api.room().asOptional().orElseThrow();
+        Room room = api.capacity().asOptional().orElseThrow();
         assertThat(room)
                 .isEqualTo(new Room(
                         List.of(new NodeDisk("a1", 1000, 600), new NodeDisk("a3", 2000, 100)),
@@ -30,7 +30,7 @@ class HttpRoomTest extends OneDataServerTest {
     @Test
     void understandsTheRoomOfOtherServers() {
         server.answers(200, IndexAnswers.ROOM_7_10);
-        Room room = api.room().asOptional().orElseThrow();
+        Room room = api.capacity().asOptional().orElseThrow();
         assertThat(room.low()).isEqualTo(new Watermark.Used(0.5, Optional.empty()));
         assertThat(room.high()).isEqualTo(new Watermark.Free(1536));
         assertThat(room.shardsPerNode()).isEqualTo(1000);
@@ -41,18 +41,18 @@ class HttpRoomTest extends OneDataServerTest {
     @Test
     void aSingleDataNodeIsAsFullAsItLikesWhereTheServerSaysSo() {
         server.answers(200, IndexAnswers.ROOM_7_10.replace("[\"data\"]", "[\"ingest\"]"));
-        Room room = api.room().asOptional().orElseThrow();
+        Room room = api.capacity().asOptional().orElseThrow();
         assertThat(room.low()).isEqualTo(new Watermark.None());
         assertThat(room.bytesBelowLow()).isEqualTo(600);
         server.answers(200, IndexAnswers.ROOM_8_19.replace("[\"data\"]", "[\"ingest\"]"));
-        assertThat(api.room().asOptional().orElseThrow().low()).isInstanceOf(Watermark.Used.class);
+        assertThat(api.capacity().asOptional().orElseThrow().low()).isInstanceOf(Watermark.Used.class);
     }
 
     @Test
     void disksAreAsFullAsTheyLikeWithoutThresholds() {
         server.answers(
                 200, IndexAnswers.ROOM_8_19.replace("threshold_enabled\":\"true\"", "threshold_enabled\":\"false\""));
-        assertThat(api.room().asOptional().orElseThrow().bytesBelowLow()).isEqualTo(700);
+        assertThat(api.capacity().asOptional().orElseThrow().bytesBelowLow()).isEqualTo(700);
     }
 
     @Test
@@ -62,6 +62,6 @@ class HttpRoomTest extends OneDataServerTest {
                 IndexAnswers.ROOM_8_19
                         .replace("\"transient\":{}", "\"transient\":{\"" + LOW + "\":\"70%\"}")
                         .replace("\"" + LOW + "\":\"85%\",", ""));
-        assertThat(api.room().asOptional().orElseThrow().low()).isEqualTo(new Watermark.Used(0.7, Optional.empty()));
+        assertThat(api.capacity().asOptional().orElseThrow().low()).isEqualTo(new Watermark.Used(0.7, Optional.empty()));
     }
 }

@@ -62,7 +62,7 @@ final class IndexCalls {
                         IndexAnswers.ROUTING),
                 new DataCall(
                         "room",
-                        DataApi::room,
+                        DataApi::capacity,
                         List.of(
                                 "GET /_cluster/settings?master_timeout=3s&include_defaults=true&flat_settings=true"
                                         + "&filter_path=persistent,transient,"

@@ -45,9 +45,9 @@ class LargeClusterTest {
                     Interest.CHANGING);
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> monitor.facts(LARGE).known().isPresent()
-                            || monitor.facts(LARGE).trouble().isPresent());
+                            || monitor.facts(LARGE).pollFailure().isPresent());
             ElasticsearchFacts facts = monitor.facts(LARGE);
-            assertThat(facts.trouble()).isEmpty();
+            assertThat(facts.pollFailure()).isEmpty();
             Details details = UsableFacts.fresh(facts, clock.instant())
                     .flatMap(Known::details)
                     .orElseThrow();

@@ -36,7 +36,7 @@ abstract class OneDataServerTest {
         assertThat(reply).isInstanceOf(Reply.Answer.class);
         Object verdict = reply.asOptional().orElseThrow();
         assertThat(verdict).isInstanceOf(Refused.class);
-        return ((Refused<?>) verdict).complaint();
+        return ((Refused<?>) verdict).error();
     }
 
     static Failure<?> failure(Reply<?> reply) {

@@ -46,7 +46,7 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
     void understandsAllParts() {
         UpgradeFacts facts = facts(REPORT);
         assertThat(facts.indices()).containsExactly(new UpgradeFacts.Index("old", 7172999, false, false, true));
-        assertThat(facts.room().disks()).extracting(NodeDisk::node).containsExactly("a1", "a3");
+        assertThat(facts.capacity().disks()).extracting(NodeDisk::node).containsExactly("a1", "a3");
         assertThat(facts.deprecations())
                 .isEqualTo(new Deprecations.Reported(List.of(
                         new Issue(

@@ -140,7 +140,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Room> room() {
+    public Reply<Room> capacity() {
         return Reply.answer(
                 new Room(List.of(disk), new Room.Watermark.None(), new Room.Watermark.None(), 1000, 10, "all"));
     }

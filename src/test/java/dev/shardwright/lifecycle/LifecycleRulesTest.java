@@ -150,7 +150,7 @@ class LifecycleRulesTest {
         assertThat(SnapshotRule.uncounted(
                         index("a"), requiredSnapshot(new IndexCount("u1", 1, 5L, 7L, 4L, 6L, null, null))))
                 .contains("documents were written to it while Snapshot s1 was taken");
-        assertThat(SnapshotRule.objection(
+        assertThat(SnapshotRule.blocker(
                         index("a"), requiredSnapshot(EXACT), new Counted.Not("a shard is missing"), Optional.empty()))
                 .as("the snapshot does not exist any more")
                 .isPresent();

@@ -18,28 +18,28 @@ class HeapTrimTest {
 
     @Test
     void collectsOnceWhatTheStartLeft() {
-        trim.look();
+        trim.check();
         assertThat(collections).isOne();
-        trim.look();
+        trim.check();
         assertThat(collections).as("and not again").isOne();
     }
 
     @Test
     void collectsAgainWhenTheHeapHasGrown() {
-        trim.look();
+        trim.check();
         committed = 65 * MEBI;
-        trim.look();
+        trim.check();
         assertThat(collections).as("by less than a tenth and a bit").isOne();
         committed = 70 * MEBI;
-        trim.look();
+        trim.check();
         assertThat(collections).isEqualTo(2);
     }
 
     @Test
     void leavesAHeapAloneThatIsFullOfWhatIsNeeded() {
         HeapTrim full = new HeapTrim(() -> 300 * MEBI, () -> collections++);
-        full.look();
-        full.look();
+        full.check();
+        full.check();
         assertThat(collections).isOne();
     }
 }

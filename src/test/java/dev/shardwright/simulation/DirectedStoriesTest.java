@@ -105,7 +105,7 @@ class DirectedStoriesTest {
                         .filter(p -> !p.getMetadata().getOwnerReferences().isEmpty())
                         .toList(),
                 seen.claims(),
-                seen.goingClaims(),
+                seen.terminatingClaims(),
                 seen.configMaps(),
                 seen.revisions(),
                 seen.userSecrets(),

@@ -43,13 +43,13 @@ public final class KubernetesActions {
         this.expectations = expectations;
     }
 
-    List<ApplyFailure> take(ElasticCluster cluster, List<KubernetesAction> effects) {
+    List<ApplyFailure> execute(ElasticCluster cluster, List<KubernetesAction> actions) {
         List<ApplyFailure> failures = new ArrayList<>();
-        for (KubernetesAction effect : effects) {
+        for (KubernetesAction action : actions) {
             failures.addAll(
-                    switch (effect) {
+                    switch (action) {
                         case KubernetesAction.UntrackClaim(var claim) -> untrack(claim);
-                        case KubernetesAction.ShapeClaim(var before, var shaped) -> shape(before, shaped);
+                        case KubernetesAction.ShapeClaim(var before, var desired) -> updateClaim(before, desired);
                         case KubernetesAction.ChangeMetadata(var object, var change) ->
                             patch(object, change.labels(), change.annotations());
                         case KubernetesAction.ReplacePod(var pod, var why) -> replace(pod, why);
@@ -153,9 +153,9 @@ public final class KubernetesActions {
         }
     }
 
-    private List<ApplyFailure> shape(PersistentVolumeClaim before, PersistentVolumeClaim shaped) {
+    private List<ApplyFailure> updateClaim(PersistentVolumeClaim before, PersistentVolumeClaim desired) {
         try {
-            caches.remember(PersistentVolumeClaim.class, api.apply(shaped), Optional.of(before));
+            caches.remember(PersistentVolumeClaim.class, api.apply(desired), Optional.of(before));
             return List.of();
         } catch (KubernetesClientException e) {
             return List.of(ApiErrors.failure(

@@ -23,24 +23,24 @@ import java.util.Optional;
 /** Does the steps that a plan allows. A failed step is reported, and only the steps that depend on it are skipped. */
 public final class PlanExecutor {
     private final Applier applier;
-    private final KubernetesActions effects;
+    private final KubernetesActions actions;
     private final ClaimCheck claimCheck;
     private final ElasticsearchSteps elasticsearch;
     private final String registry;
 
     /**
-     * Creates an actor. {@code applier} applies objects, {@code effects} does the other steps, {@code claimCheck} is
+     * Creates an actor. {@code applier} applies objects, {@code actions} does the other steps, {@code claimCheck} is
      * used before a pool gets more nodes, {@code elasticsearch} requests changes of Elasticsearch, and {@code registry}
      * has the official images.
      */
     public PlanExecutor(
             Applier applier,
-            KubernetesActions effects,
+            KubernetesActions actions,
             ClaimCheck claimCheck,
             ElasticsearchSteps elasticsearch,
             String registry) {
         this.applier = applier;
-        this.effects = effects;
+        this.actions = actions;
         this.claimCheck = claimCheck;
         this.elasticsearch = elasticsearch;
         this.registry = registry;
@@ -48,21 +48,21 @@ public final class PlanExecutor {
 
     /** Does the steps for one reconcile. Returns the steps that failed. */
     public List<ApplyFailure> act(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
-        Map<String, String> secrets = effects.secretVersions(cluster);
+        Map<String, String> secrets = actions.secretVersions(cluster);
         List<ApplyFailure> failures = steps(cluster, seen, plan, credentials);
-        effects.refreshSecrets(cluster, seen.pods(), secrets);
+        actions.refreshSecrets(cluster, seen.pods(), secrets);
         return failures;
     }
 
     private List<ApplyFailure> steps(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         if (!plan.mayAct()) {
-            return plan.mayKeepUp() ? keepUp(cluster, seen, plan, credentials) : List.of();
+            return plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : List.of();
         }
         PoolObjects pools = new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
-        List<ApplyFailure> failures = new ArrayList<>(rehearse(plan, pools));
+        List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
         if (!failures.isEmpty()) {
-            if (plan.mayKeepUp()) {
-                failures.addAll(keepUp(cluster, seen, plan, credentials));
+            if (plan.mayMaintain()) {
+                failures.addAll(maintain(cluster, seen, plan, credentials));
             }
             return List.copyOf(failures);
         }
@@ -73,7 +73,7 @@ public final class PlanExecutor {
         }
         // Pods need all of these to start. A first master node that starts before the bootstrap offer exists would not
         // use it.
-        foundations(failures, cluster, seen, plan, credentials, pools);
+        applyPrerequisites(failures, cluster, seen, plan, credentials, pools);
         if (failures.isEmpty()) {
             plan.pools().stream()
                     .filter(target -> !foreign.containsKey(target.name()))
@@ -85,7 +85,7 @@ public final class PlanExecutor {
         budgets(failures, cluster, seen, plan);
         boolean stale = failures.stream().anyMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache);
         if (!stale) {
-            failures.addAll(effects.take(cluster, plan.effects()));
+            failures.addAll(actions.execute(cluster, plan.actions()));
         }
         if (!stale && !plan.elasticsearchSteps().isEmpty()) {
             elasticsearch.request(ResourceID.fromResource(cluster), plan.elasticsearchSteps());
@@ -94,26 +94,26 @@ public final class PlanExecutor {
     }
 
     /** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
-    private List<ApplyFailure> keepUp(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
+    private List<ApplyFailure> maintain(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         List<ApplyFailure> failures = new ArrayList<>();
         secrets(failures, cluster, credentials);
         budgets(failures, cluster, seen, plan);
         new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry)
-                .withoutFounding()
+                .withoutBootstrapSettings()
                 .forEach(set -> apply(failures, cluster, set));
-        failures.addAll(effects.take(cluster, plan.effects()));
+        failures.addAll(actions.execute(cluster, plan.actions()));
         return List.copyOf(failures);
     }
 
     /** A podTemplate can contain anything: nothing is changed before the API server has accepted all in a dry run. */
-    private List<ApplyFailure> rehearse(Plan plan, PoolObjects pools) {
+    private List<ApplyFailure> dryRun(Plan plan, PoolObjects pools) {
         List<ApplyFailure> failures = new ArrayList<>();
         for (PoolTarget target : plan.pools()) {
             boolean overlaid =
                     target.pool().filter(p -> !p.podTemplate().isEmpty()).isPresent();
             if (overlaid) {
                 pools.statefulSet(target)
-                        .flatMap(applier::rehearse)
+                        .flatMap(applier::dryRun)
                         .map(f -> new ApplyFailure(
                                 f.kind() == ApplyFailure.Kind.Rejected
                                         ? ApplyFailure.Kind.InvalidPodTemplate
@@ -126,7 +126,7 @@ public final class PlanExecutor {
         return failures;
     }
 
-    private void foundations(
+    private void applyPrerequisites(
             List<ApplyFailure> failures,
             ElasticCluster cluster,
             Observation seen,
@@ -166,7 +166,7 @@ public final class PlanExecutor {
             if (child.wanted().test(cluster.getSpec())) {
                 apply(failures, cluster, new ClusterObjects(cluster).of(child));
             } else {
-                failures.addAll(effects.delete(cluster, child.kind(), child.nameFor(cluster)));
+                failures.addAll(actions.delete(cluster, child.kind(), child.nameFor(cluster)));
             }
         });
     }
@@ -182,7 +182,7 @@ public final class PlanExecutor {
                 .toList();
         Map<String, List<String>> budgets = DisruptionBudgets.pools(cluster, leftovers);
         // Deletes those of earlier groups first, because Kubernetes does not evict a pod that two budgets select.
-        failures.addAll(effects.deleteOthers(cluster, PodDisruptionBudget.class, budgets.keySet()));
+        failures.addAll(actions.deleteOthers(cluster, PodDisruptionBudget.class, budgets.keySet()));
         ClusterObjects objects = new ClusterObjects(cluster);
         boolean allowed = plan.evictionsAllowed().get();
         budgets.forEach((name, pools) -> apply(failures, cluster, objects.budget(name, pools, allowed)));

@@ -87,15 +87,15 @@ final class PoolObjects {
     }
 
     /** StatefulSets of an earlier operator version, changed so that new pods cannot form a second cluster. */
-    List<DesiredObject<StatefulSet>> withoutFounding() {
+    List<DesiredObject<StatefulSet>> withoutBootstrapSettings() {
         return seen.statefulSets().stream()
-                .filter(set -> formed && PoolStatefulSet.canFound(set))
+                .filter(set -> formed && PoolStatefulSet.canFormCluster(set))
                 .map(set -> PoolStatefulSet.resized(
                         cluster,
                         Observation.poolOf(set),
                         set,
                         set.getSpec().getReplicas(),
-                        PoolStatefulSet.asleep(set)))
+                        PoolStatefulSet.hibernatedReplicas(set)))
                 .map(set -> DesiredObject.of(StatefulSet.class, PoolStatefulSet.withOffer(set, formed)))
                 .toList();
     }
@@ -103,9 +103,9 @@ final class PoolObjects {
     private StatefulSet statefulSet(PoolTarget target, Optional<StatefulSet> existing) {
         return target.pool()
                 .map(pool ->
-                        PoolStatefulSet.of(cluster, pool, revision(pool), target.replicas(), target.asleep(), existing))
+                        PoolStatefulSet.of(cluster, pool, revision(pool), target.replicas(), target.hibernatedReplicas(), existing))
                 .orElseGet(() -> PoolStatefulSet.resized(
-                        cluster, target.name(), existing.orElseThrow(), target.replicas(), target.asleep()));
+                        cluster, target.name(), existing.orElseThrow(), target.replicas(), target.hibernatedReplicas()));
     }
 
     /** ControllerRevision and StatefulSet of a pool are created from the same revision. */

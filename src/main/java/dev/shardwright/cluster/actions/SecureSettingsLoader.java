@@ -46,7 +46,7 @@ public final class SecureSettingsLoader {
 
     /** The last attempt for a pod, and whether it succeeded. If so, the next change does not need to wait. */
     private record Attempt(Instant at, SecureSettingsChange change, boolean succeeded) {
-        boolean isInTheWayOf(SecureSettingsChange next) {
+        boolean blocks(SecureSettingsChange next) {
             return !succeeded || change.equals(next);
         }
     }
@@ -78,7 +78,7 @@ public final class SecureSettingsLoader {
         for (Pod pod : pods) {
             String uid = pod.getMetadata().getUid();
             Attempt last = attempts.get(uid);
-            if (last == null || !last.isInTheWayOf(change)) {
+            if (last == null || !last.blocks(change)) {
                 attempts.put(uid, new Attempt(now, change, false));
                 workers.execute(() -> load(change, entries, pod, reload));
             }

@@ -24,7 +24,7 @@ public final class AutoscaledSizes {
     private AutoscaledSizes() {}
 
     /** The cluster with the sizes that its pools must have now; {@code asked} does not change. */
-    public static ElasticCluster in(ElasticCluster asked, Observation seen) {
+    public static ElasticCluster applyTo(ElasticCluster asked, Observation seen) {
         return asked.withSpec(asked.getSpec().withPools(p -> p.scalesItself() ? sized(p, asked, seen) : p));
     }
 

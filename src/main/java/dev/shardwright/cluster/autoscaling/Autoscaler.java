@@ -65,7 +65,7 @@ public final class Autoscaler {
         }
         Optional<Known> known = UsableFacts.of(q.seen(), q.plan().bootstrap(), q.now());
         if (known.isEmpty()) {
-            return unheard(q);
+            return withoutMeasurement(q);
         }
         if (ScalingSuspended.isChanging(q)) {
             return before.filter(ScaleReason::isChange)
@@ -91,11 +91,11 @@ public final class Autoscaler {
             return entry(q, ScalingDecision.stay(q.pool(), ScaleReason.Unknown, message), Optional.empty());
         }
         PoolUsage usage = PoolUsage.of(nodes, details);
-        ScalingDecision verdict = ScaleUp.decide(q, usage)
+        ScalingDecision decision = ScaleUp.decide(q, usage)
                 .or(() -> ScaleDown.decide(q, usage, known))
                 .orElseGet(() ->
                         ScalingDecision.stay(q.pool(), ScaleReason.Steady, "disks and shards are within the targets"));
-        return entry(q, verdict, Optional.of(usage));
+        return entry(q, decision, Optional.of(usage));
     }
 
     /** The pool with its recorded size. The limits may have changed since. */
@@ -119,9 +119,9 @@ public final class Autoscaler {
     }
 
     /** Without a new measurement the entry does not change; a failed measurement is reported. */
-    private static AutoscalingStatus unheard(ScalingContext q) {
-        boolean failed = q.seen().elasticsearch().trouble().isPresent()
-                && !q.seen().elasticsearch().isBlip(q.now(), Planner.PATIENCE);
+    private static AutoscalingStatus withoutMeasurement(ScalingContext q) {
+        boolean failed = q.seen().elasticsearch().pollFailure().isPresent()
+                && !q.seen().elasticsearch().isShortOutage(q.now(), Planner.GRACE_PERIOD);
         Optional<AutoscalingStatus> before = q.recorded().filter(b -> !failed && !ScaleReason.Suspended.isOf(b));
         return before.orElseGet(() -> entry(
                 q,
@@ -135,25 +135,25 @@ public final class Autoscaler {
     }
 
     /** The entry does not change if only measurements change, because they change continuously. */
-    private static AutoscalingStatus entry(ScalingContext q, ScalingDecision verdict, Optional<PoolUsage> usage) {
+    private static AutoscalingStatus entry(ScalingContext q, ScalingDecision decision, Optional<PoolUsage> usage) {
         Optional<AutoscalingStatus> before = q.recorded();
         boolean scaled = before.filter(
-                        b -> b.replicas() == verdict.replicas() && b.storage().equals(verdict.storage()))
+                        b -> b.replicas() == decision.replicas() && b.storage().equals(decision.storage()))
                 .isEmpty();
         AutoscalingStatus next = new AutoscalingStatus(
                 q.pool().name(),
-                verdict.replicas(),
-                verdict.storage(),
-                verdict.reason().name(),
-                verdict.message(),
+                decision.replicas(),
+                decision.storage(),
+                decision.reason().name(),
+                decision.message(),
                 (scaled ? q.now() : q.lastScale())
                         .truncatedTo(ChronoUnit.SECONDS)
                         .toString(),
-                verdict.lowSince()
+                decision.lowSince()
                         .map(t -> t.truncatedTo(ChronoUnit.SECONDS).toString())
                         .orElse(null),
                 usage.map(PoolUsage::fillRounded).orElse(null),
                 usage.map(u -> Math.toIntExact(u.shardsPerNode())).orElse(null));
-        return before.filter(next::saysTheSameAs).orElse(next);
+        return before.filter(next::meansTheSameAs).orElse(next);
     }
 }

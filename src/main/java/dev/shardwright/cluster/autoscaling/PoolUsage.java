@@ -24,7 +24,7 @@ record PoolUsage(List<NodeDisk> disks, long shards, Optional<Long> onLast) {
 
     /** The nodes whose disk usage is unknown or not plausible. */
     static List<String> unknown(List<String> nodes, Details details) {
-        return nodes.stream().filter(n -> !isSound(details.disks().get(n))).toList();
+        return nodes.stream().filter(n -> !isValid(details.disks().get(n))).toList();
     }
 
     /** Reads the usage. The usage of every disk must be known. */
@@ -39,7 +39,7 @@ record PoolUsage(List<NodeDisk> disks, long shards, Optional<Long> onLast) {
         return new PoolUsage(disks, shards, bytes);
     }
 
-    private static boolean isSound(NodeDisk disk) {
+    private static boolean isValid(NodeDisk disk) {
         return disk != null && disk.total() > 0 && disk.available() >= 0 && disk.available() <= disk.total();
     }
 
@@ -70,7 +70,7 @@ record PoolUsage(List<NodeDisk> disks, long shards, Optional<Long> onLast) {
     }
 
     /** Whether the usage would stay well below both targets without the last node. */
-    boolean wouldDoWithOneLess(Autoscaling targets) {
+    boolean fitsOnOneNodeLess(Autoscaling targets) {
         List<NodeDisk> staying = disks.subList(0, disks.size() - 1);
         if (staying.isEmpty() || onLast.isEmpty()) {
             return false;

@@ -20,7 +20,7 @@ final class ScaleDown {
     /** The decision; empty if the pool needs all its nodes, or has the minimum number. */
     static Optional<ScalingDecision> decide(ScalingContext q, PoolUsage usage, Known known) {
         NodePool pool = q.pool();
-        if (pool.replicas() <= q.targets().minReplicas() || !usage.wouldDoWithOneLess(q.targets())) {
+        if (pool.replicas() <= q.targets().minReplicas() || !usage.fitsOnOneNodeLess(q.targets())) {
             return Optional.empty();
         }
         Instant since = q.lowSince();
@@ -60,7 +60,7 @@ final class ScaleDown {
                     ScaleReason.CannotShrink,
                     "one node fewer is enough; no node is removed while spec.update.ignoreRules disables rules");
         }
-        return objection(q).flatMap(o -> held(q, since, ScaleReason.CannotShrink, o));
+        return blocker(q).flatMap(o -> held(q, since, ScaleReason.CannotShrink, o));
     }
 
     private static Optional<ScalingDecision> held(ScalingContext q, Instant since, ScaleReason reason, String message) {
@@ -72,7 +72,7 @@ final class ScaleDown {
     }
 
     /** The rule of the plan that would block the removal of the last node. It is checked before the removal starts. */
-    private static Optional<String> objection(ScalingContext q) {
+    private static Optional<String> blocker(ScalingContext q) {
         int fewer = q.pool().replicas() - 1;
         String last = Names.node(q.cluster().getMetadata().getName(), q.pool().name(), fewer);
         ElasticCluster smaller = AutoscaledSizes.with(

@@ -28,7 +28,7 @@ final class CacheTrimmer {
     /** Reduces an object that was just received from the API server. */
     void apply(HasMetadata object) {
         switch (object) {
-            case Pod pod -> slim(pod);
+            case Pod pod -> trimPod(pod);
             case StatefulSet set -> share(set.getSpec().getTemplate());
             case ControllerRevision record ->
                 Revision.template(record).ifPresent(template -> {
@@ -45,7 +45,7 @@ final class CacheTrimmer {
      * is kept: the Kubernetes node, and the names, images and memory limits of containers. The files in its annotations are also in
      * its StatefulSet. The operator never writes a pod back.
      */
-    private static void slim(Pod pod) {
+    private static void trimPod(Pod pod) {
         if (pod.getMetadata().getAnnotations() != null) {
             pod.getMetadata().getAnnotations().keySet().removeIf(name -> name.startsWith(Labels.FILE));
         }
@@ -53,11 +53,11 @@ final class CacheTrimmer {
         pod.setSpec(new PodSpecBuilder()
                 .withNodeName(whole.getNodeName())
                 .withContainers(
-                        whole.getContainers().stream().map(CacheTrimmer::slim).toList())
+                        whole.getContainers().stream().map(CacheTrimmer::trimPod).toList())
                 .build());
     }
 
-    private static Container slim(Container whole) {
+    private static Container trimPod(Container whole) {
         Optional<Quantity> memory = Optional.ofNullable(whole.getResources())
                 .map(ResourceRequirements::getLimits)
                 .map(limits -> limits.get("memory"));

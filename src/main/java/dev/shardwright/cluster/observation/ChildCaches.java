@@ -21,12 +21,12 @@ public final class ChildCaches implements Children {
 
     /** Creates the caches; the framework starts them. */
     public ChildCaches(EventSourceContext<ElasticCluster> context) {
-        CacheTrimmer diet = new CacheTrimmer();
+        CacheTrimmer trimmer = new CacheTrimmer();
         objects = new LabelledObjects<>(context, ElasticCluster.class, Labels.CLUSTER);
         // StatefulSets create ControllerRevisions too, with the labels of their pods.
         ChildObjects.kinds()
                 .forEach(kind -> objects.add(
-                        kind, kind == ControllerRevision.class ? Labels.REVISION_OF : OBJECTS, diet::apply));
+                        kind, kind == ControllerRevision.class ? Labels.REVISION_OF : OBJECTS, trimmer::apply));
     }
 
     public List<EventSource<?, ElasticCluster>> sources() {

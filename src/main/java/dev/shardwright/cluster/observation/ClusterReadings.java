@@ -100,7 +100,7 @@ public final class ClusterReadings {
                 detailsTook = Duration.between(asked, clock.instant());
             }
             if (failure.isPresent()) {
-                distrust();
+                invalidate();
                 return failure;
             }
             due.remove(part);
@@ -109,7 +109,7 @@ public final class ClusterReadings {
                 .value
                 .clusterName()
                 .equals(view.orElseThrow().value.clusterName())) {
-            distrust();
+            invalidate();
             return Optional.of(new Failure<Void>(
                     Problem.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
@@ -143,7 +143,7 @@ public final class ClusterReadings {
     }
 
     /** Reads everything again next time. */
-    public void distrust() {
+    public void invalidate() {
         due.add(Part.HEALTH);
         due.add(Part.VIEW);
     }
@@ -158,7 +158,7 @@ public final class ClusterReadings {
         detailsTook = Duration.ZERO;
         due.remove(Part.DETAILS);
         if (depth != Depth.BUDGET || health.isEmpty() || view.isEmpty()) {
-            distrust();
+            invalidate();
             if (someVersionUnknown()) {
                 due.add(Part.VERSIONS);
             }

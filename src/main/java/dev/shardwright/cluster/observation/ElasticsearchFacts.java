@@ -20,16 +20,16 @@ import java.util.Optional;
  * The facts about an Elasticsearch cluster, and whether they are current.
  *
  * @param known the last complete facts. They are kept after a failed poll, but then only for display
- * @param trouble the error of the last poll; empty if it succeeded
- * @param stepTrouble why a change that the operator requested failed; empty after the next change that succeeds
+ * @param pollFailure the error of the last poll; empty if it succeeded
+ * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds
  */
-public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> trouble, Optional<StepTrouble> stepTrouble) {
+public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFailure, Optional<StepTrouble> stepFailure) {
     /** The cluster was never asked. */
     public static final ElasticsearchFacts NONE = new ElasticsearchFacts(Optional.empty(), Optional.empty());
 
     /** Facts without a failed change. */
-    public ElasticsearchFacts(Optional<Known> known, Optional<Trouble> trouble) {
-        this(known, trouble, Optional.empty());
+    public ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFailure) {
+        this(known, pollFailure, Optional.empty());
     }
 
     /**
@@ -170,7 +170,7 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
 
     /** Facts that decisions may use: the last poll succeeded, and no part of them is older than {@code maxAge}. */
     public Optional<Known> fresh(Instant now, Duration maxAge) {
-        return trouble.isPresent()
+        return pollFailure.isPresent()
                 ? Optional.empty()
                 : known.filter(facts -> !facts.at().isBefore(now.minus(maxAge)));
     }
@@ -179,24 +179,24 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
      * Whether the polls have failed only for a short time: too early to report it, but the old facts must not be used
      * for decisions.
      *
-     * @param patience how long a failure is treated as a short interruption
+     * @param gracePeriod how long a failure is treated as a short interruption
      */
-    public boolean isBlip(Instant now, Duration patience) {
+    public boolean isShortOutage(Instant now, Duration gracePeriod) {
         return known.isPresent()
-                && trouble.filter(t -> t.since().isAfter(now.minus(patience))).isPresent();
+                && pollFailure.filter(t -> t.since().isAfter(now.minus(gracePeriod))).isPresent();
     }
 
     /** The same facts without shards and settings. */
     public ElasticsearchFacts withoutDetails() {
-        return new ElasticsearchFacts(known.map(Known::withoutDetails), trouble, stepTrouble);
+        return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure);
     }
 
     /** Whether both lead to the same decisions: times, messages and shard counters are ignored. */
     public boolean meansTheSameAs(ElasticsearchFacts other) {
-        boolean sameTrouble = Objects.equals(trouble.map(Trouble::problem), other.trouble.map(Trouble::problem));
+        boolean sameFailure = Objects.equals(pollFailure.map(Trouble::problem), other.pollFailure.map(Trouble::problem));
         boolean sameKnown = (known.isPresent() && other.known.isPresent())
                 ? known.get().meansTheSameAs(other.known.get())
                 : (known.isEmpty() && other.known.isEmpty());
-        return sameTrouble && sameKnown && stepTrouble.isPresent() == other.stepTrouble.isPresent();
+        return sameFailure && sameKnown && stepFailure.isPresent() == other.stepFailure.isPresent();
     }
 }

@@ -27,7 +27,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
     private final InstantSource clock;
     private final Function<Target, ElasticsearchApi.Connection> factory;
     private final Consumer<ResourceID> listener;
-    private final PollScheduler timekeeper;
+    private final PollScheduler scheduler;
     private final ConcurrentMap<ResourceID, ElasticsearchWatch> clusters = new ConcurrentHashMap<>();
 
     /** How often and how completely a cluster is polled. */
@@ -74,16 +74,16 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
             InstantSource clock,
             Function<Target, ElasticsearchApi.Connection> factory,
             Consumer<ResourceID> listener,
-            PollScheduler timekeeper) {
+            PollScheduler scheduler) {
         this.clock = clock;
         this.factory = factory;
         this.listener = listener;
-        this.timekeeper = timekeeper;
+        this.scheduler = scheduler;
     }
 
     /** Starts to poll a cluster, or changes how. It is cheap and idempotent: call it at every reconcile. */
-    public void watch(ResourceID cluster, Target target, Interest interest) {
-        clusters.computeIfAbsent(cluster, this::newWatch).want(target, interest);
+    public void watch(ResourceID cluster, Target target, Interest pollMode) {
+        clusters.computeIfAbsent(cluster, this::newWatch).configure(target, pollMode);
     }
 
     /** The current facts; {@link ElasticsearchFacts#NONE} for a cluster that is not polled or was not asked yet. */
@@ -117,7 +117,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
     /** Stops all polls. */
     @Override
     public void close() {
-        timekeeper.scheduler().shutdownNow();
+        scheduler.scheduler().shutdownNow();
         clusters.values().forEach(ElasticsearchWatch::end);
         clusters.clear();
     }
@@ -127,7 +127,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
         return new ElasticsearchWatch(
                 new ElasticsearchReader(name, clock, factory),
                 new StepRunner(name, clock),
-                timekeeper.loggingFor(id),
+                scheduler.loggingFor(id),
                 clock,
                 () -> reportChange(id));
     }

@@ -37,13 +37,13 @@ final class ElasticsearchReader {
         try {
             Optional<Failure<?>> failure = readings.read(connection(target), depth);
             return failure.isPresent()
-                    ? troubled(before, failure.get().problem(), failure.get().message())
-                    : new ElasticsearchFacts(readings.known(), Optional.empty(), before.stepTrouble());
+                    ? withFailure(before, failure.get().problem(), failure.get().message())
+                    : new ElasticsearchFacts(readings.known(), Optional.empty(), before.stepFailure());
         } catch (RuntimeException | Error e) {
             LOG.errorf(e, "internal error while reading from Elasticsearch cluster %s", cluster);
-            readings.distrust();
+            readings.invalidate();
             String what = e.getClass().getSimpleName();
-            return troubled(before, Problem.UNEXPECTED, "Internal error in the operator (" + what + ").");
+            return withFailure(before, Problem.UNEXPECTED, "Internal error in the operator (" + what + ").");
         }
     }
 
@@ -80,10 +80,10 @@ final class ElasticsearchReader {
         connection.ifPresent(ElasticsearchApi.Connection::close);
     }
 
-    private ElasticsearchFacts troubled(ElasticsearchFacts before, Problem problem, String message) {
+    private ElasticsearchFacts withFailure(ElasticsearchFacts before, Problem problem, String message) {
         Instant now = clock.instant();
-        Instant since = before.trouble().map(Trouble::since).orElse(now);
+        Instant since = before.pollFailure().map(Trouble::since).orElse(now);
         return new ElasticsearchFacts(
-                before.known(), Optional.of(new Trouble(problem, message, since, now)), before.stepTrouble());
+                before.known(), Optional.of(new Trouble(problem, message, since, now)), before.stepFailure());
     }
 }

@@ -27,23 +27,23 @@ final class ElasticsearchWatch {
     private static final Duration FIRST_SPREAD = Duration.ofSeconds(3);
 
     /** Older steps belong to a plan that may be outdated. */
-    private static final Duration STEPS_HOLD = Duration.ofSeconds(5);
+    private static final Duration MAX_AGE_OF_STEPS = Duration.ofSeconds(5);
 
     /** The minimum time between steps. It limits steps that have no effect and are requested again and again. */
-    private static final Duration REST_AFTER_STEPS = Duration.ofSeconds(1);
+    private static final Duration PAUSE_AFTER_STEPS = Duration.ofSeconds(1);
 
     private final ElasticsearchReader reader;
     private final StepRunner runner;
-    private final PollScheduler timekeeper;
+    private final PollScheduler scheduler;
     private final InstantSource clock;
     private final Runnable onChange;
     private volatile ElasticsearchFacts facts = ElasticsearchFacts.NONE;
     private Optional<Target> wanted = Optional.empty();
-    private Interest interest = Interest.STEADY;
+    private Interest pollMode = Interest.STEADY;
     private Optional<Future<?>> next = Optional.empty();
     private Optional<Requested> requested = Optional.empty();
     private boolean awaited; // a plan needs facts from after its steps
-    private boolean rests; // the last poll ran steps, and the next has not begun
+    private boolean pausesAfterSteps; // the last poll ran steps, and the next has not begun
     private boolean polling;
     private boolean again;
     private boolean ended;
@@ -53,12 +53,12 @@ final class ElasticsearchWatch {
     ElasticsearchWatch(
             ElasticsearchReader reader,
             StepRunner runner,
-            PollScheduler timekeeper,
+            PollScheduler scheduler,
             InstantSource clock,
             Runnable onChange) {
         this.reader = reader;
         this.runner = runner;
-        this.timekeeper = timekeeper;
+        this.scheduler = scheduler;
         this.clock = clock;
         this.onChange = onChange;
     }
@@ -74,9 +74,9 @@ final class ElasticsearchWatch {
 
     /** Uses the connection of the polls, and can run at the same time. */
     Reply<Statistics> statistics() {
-        Optional<Trouble> trouble = facts.trouble();
-        return trouble.isPresent()
-                ? Reply.failure(trouble.get().problem(), trouble.get().message())
+        Optional<Trouble> pollFailure = facts.pollFailure();
+        return pollFailure.isPresent()
+                ? Reply.failure(pollFailure.get().problem(), pollFailure.get().message())
                 : reader.opened().map(ElasticsearchApi.Connection::statistics).orElseGet(ElasticsearchWatch::notPolled);
     }
 
@@ -84,17 +84,17 @@ final class ElasticsearchWatch {
         return Reply.failure(Problem.NO_ENDPOINT, "The cluster was not polled yet.");
     }
 
-    synchronized void want(Target target, Interest newInterest) {
+    synchronized void configure(Target target, Interest newMode) {
         boolean first = wanted.isEmpty();
-        boolean closer = newInterest.compareTo(interest) > 0;
-        boolean perhapsCured = facts.trouble().isPresent() && !wanted.equals(Optional.of(target)); // a new address, say
+        boolean closer = newMode.compareTo(pollMode) > 0;
+        boolean mayBeReachable = facts.pollFailure().isPresent() && !wanted.equals(Optional.of(target)); // a new address, say
         wanted = Optional.of(target);
-        interest = newInterest;
-        if (closer || perhapsCured) {
+        pollMode = newMode;
+        if (closer || mayBeReachable) {
             again = polling;
             schedule(Duration.ZERO);
         } else if (first) {
-            schedule(timekeeper.spread(FIRST_SPREAD));
+            schedule(scheduler.spread(FIRST_SPREAD));
         }
     }
 
@@ -102,7 +102,7 @@ final class ElasticsearchWatch {
         requested = Optional.of(new Requested(List.copyOf(steps), clock.instant()));
         awaited = true;
         facts = facts.withoutDetails();
-        if (!rests) {
+        if (!pausesAfterSteps) {
             schedule(Duration.ZERO);
         }
     }
@@ -110,13 +110,13 @@ final class ElasticsearchWatch {
     synchronized void end() {
         ended = true;
         next.ifPresent(future -> future.cancel(false));
-        timekeeper.work(reader::close);
+        scheduler.work(reader::close);
     }
 
     private void schedule(Duration delay) {
-        if (!polling && !ended && timekeeper.isRunning()) {
+        if (!polling && !ended && scheduler.isRunning()) {
             next.ifPresent(future -> future.cancel(false));
-            next = Optional.of(timekeeper.in(delay, this::start));
+            next = Optional.of(scheduler.schedule(delay, this::start));
         }
     }
 
@@ -127,17 +127,17 @@ final class ElasticsearchWatch {
             }
             polling = true;
         }
-        timekeeper.work(this::poll);
+        scheduler.work(this::poll);
     }
 
     private void poll() {
-        Turn turn = begin();
-        ElasticsearchFacts after = turn.before();
+        Turn input = begin();
+        ElasticsearchFacts after = input.before();
         boolean changed;
         try {
-            after = reader.read(afterSteps(turn), turn.target(), turn.depth());
+            after = reader.read(afterSteps(input), input.target(), input.depth());
         } finally {
-            changed = finish(after, !turn.steps().isEmpty(), reader.detailsTook());
+            changed = finish(after, !input.steps().isEmpty(), reader.detailsTook());
         }
         if (changed) {
             onChange.run();
@@ -145,14 +145,14 @@ final class ElasticsearchWatch {
     }
 
     private synchronized Turn begin() {
-        Instant oldest = clock.instant().minus(STEPS_HOLD);
+        Instant oldest = clock.instant().minus(MAX_AGE_OF_STEPS);
         List<ElasticsearchStep> steps = requested
                 .filter(request -> !ended && !request.at().isBefore(oldest))
                 .map(Requested::steps)
                 .orElse(List.of());
         requested = Optional.empty();
-        rests = false;
-        Depth depth = interest.depth();
+        pausesAfterSteps = false;
+        Depth depth = pollMode.depth();
         return new Turn(
                 facts,
                 steps,
@@ -160,13 +160,13 @@ final class ElasticsearchWatch {
                 depth == Depth.BUDGET && !steps.isEmpty() ? Depth.MEMBERS : depth); // who votes may have changed
     }
 
-    private ElasticsearchFacts afterSteps(Turn turn) {
-        ElasticsearchFacts before = turn.before();
-        if (turn.steps().isEmpty()) {
+    private ElasticsearchFacts afterSteps(Turn input) {
+        ElasticsearchFacts before = input.before();
+        if (input.steps().isEmpty()) {
             return before;
         }
-        Optional<StepTrouble> trouble = runner.take(turn.steps(), () -> reader.connection(turn.target()));
-        return new ElasticsearchFacts(before.known(), before.trouble(), trouble);
+        Optional<StepTrouble> pollFailure = runner.run(input.steps(), () -> reader.connection(input.target()));
+        return new ElasticsearchFacts(before.known(), before.pollFailure(), pollFailure);
     }
 
     /** Stores the result of a poll. Returns whether its meaning has changed, or a plan waits for it. */
@@ -178,11 +178,11 @@ final class ElasticsearchWatch {
         }
         ElasticsearchFacts before = facts;
         facts = requested.isPresent() ? read.withoutDetails() : read;
-        boolean holds = requested.isEmpty() && read.trouble().isEmpty();
+        boolean holds = requested.isEmpty() && read.pollFailure().isEmpty();
         boolean changed = (awaited && holds) || !facts.meansTheSameAs(before);
         awaited &= !holds;
-        rests = tookSteps;
-        if (!isMute(tookSteps)) {
+        pausesAfterSteps = tookSteps;
+        if (!hasNothingToPoll(tookSteps)) {
             schedule(pause());
         }
         again = false;
@@ -190,9 +190,9 @@ final class ElasticsearchWatch {
     }
 
     /** Without an address there is nothing to poll, until the target changes or steps are requested. */
-    private boolean isMute(boolean tookSteps) {
+    private boolean hasNothingToPoll(boolean tookSteps) {
         boolean unreachable =
-                facts.trouble().filter(t -> t.problem() == Problem.NO_ENDPOINT).isPresent();
+                facts.pollFailure().filter(t -> t.problem() == Problem.NO_ENDPOINT).isPresent();
         return unreachable
                 && !tookSteps
                 && requested.isEmpty()
@@ -200,10 +200,10 @@ final class ElasticsearchWatch {
     }
 
     private Duration pause() {
-        Duration interval = interest.interval();
-        Duration regular = timekeeper.lengthened(lastDetails.compareTo(interval) > 0 ? lastDetails : interval);
-        Duration rest = timekeeper.lengthened(REST_AFTER_STEPS);
-        if (rests) {
+        Duration interval = pollMode.interval();
+        Duration regular = scheduler.lengthened(lastDetails.compareTo(interval) > 0 ? lastDetails : interval);
+        Duration rest = scheduler.lengthened(PAUSE_AFTER_STEPS);
+        if (pausesAfterSteps) {
             return rest.compareTo(regular) < 0 ? rest : regular;
         }
         return again || requested.isPresent() ? Duration.ZERO : regular;

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param statefulSets the StatefulSets that this resource owns
  * @param pods the pods of these StatefulSets, and pods whose StatefulSet was deleted without them
  * @param claims the volume claims with the name of this cluster, whoever created them
- * @param goingClaims volume claims that are being deleted, or that will be deleted with an earlier resource of this name
+ * @param terminatingClaims volume claims that are being deleted, or that will be deleted with an earlier resource of this name
  * @param configMaps the ConfigMaps that this resource owns
  * @param revisions the ControllerRevisions of its pools
  * @param userSecrets the Secrets in the spec, by name; empty if a Secret does not exist
@@ -45,7 +45,7 @@ public record Observation(
         List<StatefulSet> statefulSets,
         List<Pod> pods,
         List<PersistentVolumeClaim> claims,
-        List<PersistentVolumeClaim> goingClaims,
+        List<PersistentVolumeClaim> terminatingClaims,
         List<ConfigMap> configMaps,
         List<ControllerRevision> revisions,
         Map<String, Optional<Secret>> userSecrets,
@@ -69,7 +69,7 @@ public record Observation(
                 statefulSets,
                 pods,
                 claims,
-                goingClaims,
+                terminatingClaims,
                 configMaps,
                 revisions,
                 userSecrets,
@@ -125,7 +125,7 @@ public record Observation(
     }
 
     /** Whether Kubernetes has processed the current spec of a StatefulSet. Only then its status is about this spec. */
-    public static boolean isTakenUp(StatefulSet set) {
+    public static boolean isObserved(StatefulSet set) {
         return set.getStatus() != null
                 && set.getMetadata().getGeneration().equals(set.getStatus().getObservedGeneration());
     }
@@ -144,7 +144,7 @@ public record Observation(
 
     /** The volume claim of a node if it was deleted. Kubernetes keeps it, and the volume, until the pod stops. */
     public Optional<PersistentVolumeClaim> deletedClaim(String node) {
-        return claim(node, goingClaims.stream().filter(VolumeClaims::isDeleted));
+        return claim(node, terminatingClaims.stream().filter(VolumeClaims::isDeleted));
     }
 
     private static Optional<PersistentVolumeClaim> claim(String node, Stream<PersistentVolumeClaim> claims) {

@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 /** Creates observations. Reads only from caches. */
 public final class Observer {
     private final Children children;
-    private final ExternalState surroundings;
+    private final ExternalState externalState;
     private final PendingDeletions expectations;
 
     /** Creates an observer with these sources. Objects in {@code expectations} are treated as being deleted. */
-    public Observer(Children children, ExternalState surroundings, PendingDeletions expectations) {
+    public Observer(Children children, ExternalState externalState, PendingDeletions expectations) {
         this.children = children;
-        this.surroundings = surroundings;
+        this.externalState = externalState;
         this.expectations = expectations;
     }
 
@@ -51,17 +51,17 @@ public final class Observer {
         return new Observation(
                 statefulSets,
                 pods,
-                claims.stream().filter(c -> !isGoing(c, sets)).toList(),
-                claims.stream().filter(c -> isGoing(c, sets)).toList(),
+                claims.stream().filter(c -> !isTerminating(c, sets)).toList(),
+                claims.stream().filter(c -> isTerminating(c, sets)).toList(),
                 own(ConfigMap.class, cluster),
                 own(ControllerRevision.class, cluster),
-                surroundings.userSecrets(cluster),
-                surroundings.zones(cluster),
-                surroundings.elasticsearch(cluster),
+                externalState.userSecrets(cluster),
+                externalState.zones(cluster),
+                externalState.elasticsearch(cluster),
                 OptionalInt.empty(),
                 Optional.empty(),
-                surroundings.creationFailures(statefulSets),
-                surroundings.upgrade(cluster));
+                externalState.creationFailures(statefulSets),
+                externalState.upgrade(cluster));
     }
 
     /** Whether the StatefulSet of a node was deleted without its pod. The next StatefulSet adopts the pod. */
@@ -91,7 +91,7 @@ public final class Observer {
     }
 
     /** Whether it is deleted, or will be deleted together with its StatefulSet (volumeRetention: Delete). */
-    private static boolean isGoing(PersistentVolumeClaim claim, Set<String> statefulSets) {
+    private static boolean isTerminating(PersistentVolumeClaim claim, Set<String> statefulSets) {
         return VolumeClaims.isDeleted(claim)
                 || claim.getMetadata().getOwnerReferences().stream()
                         .anyMatch(o -> o.getKind().equals("StatefulSet") && !statefulSets.contains(o.getUid()));

@@ -46,7 +46,7 @@ record PollScheduler(ScheduledExecutorService scheduler, Executor workers, Doubl
         return !scheduler.isShutdown();
     }
 
-    Future<?> in(Duration delay, Runnable task) {
+    Future<?> schedule(Duration delay, Runnable task) {
         return scheduler.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 

@@ -32,7 +32,7 @@ final class StepRunner {
      *
      * @return why it failed; empty if all succeeded
      */
-    Optional<StepTrouble> take(List<ElasticsearchStep> steps, Supplier<ElasticsearchApi> api) {
+    Optional<StepTrouble> run(List<ElasticsearchStep> steps, Supplier<ElasticsearchApi> api) {
         for (ElasticsearchStep step : steps) {
             Optional<String> failure = failureOf(step, api);
             if (failure.isPresent()) {
@@ -50,7 +50,7 @@ final class StepRunner {
 
     private Optional<String> failureOf(ElasticsearchStep step, Supplier<ElasticsearchApi> api) {
         try {
-            return step.take(api.get()) instanceof Failure<?> failure
+            return step.execute(api.get()) instanceof Failure<?> failure
                     ? Optional.of(failure.message())
                     : Optional.empty();
         } catch (RuntimeException | Error e) {

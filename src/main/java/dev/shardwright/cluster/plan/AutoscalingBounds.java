@@ -18,30 +18,30 @@ final class AutoscalingBounds {
     static List<Problem> check(ElasticCluster cluster) {
         return cluster.getSpec().nodePools().stream()
                 .filter(NodePool::scalesItself)
-                .flatMap(p -> flaws(p).map(flaw -> new Problem(
-                        ConditionReason.InvalidSpec, "spec.nodePools[" + p.name() + "].autoscaling" + flaw)))
+                .flatMap(p -> problems(p).map(problem -> new Problem(
+                        ConditionReason.InvalidSpec, "spec.nodePools[" + p.name() + "].autoscaling" + problem)))
                 .toList();
     }
 
-    private static Stream<String> flaws(NodePool pool) {
+    private static Stream<String> problems(NodePool pool) {
         Autoscaling a = pool.autoscaling();
         return Stream.of(
-                        flaw(
+                        problem(
                                 a.minReplicas() < 1 || a.minReplicas() > a.maxReplicas(),
                                 ": minReplicas must be at least 1 and not above maxReplicas"),
-                        flaw(
+                        problem(
                                 !pool.holdsShards() || pool.roles().contains(NodeRole.DATA_FROZEN),
                                 ": the pool must have a data role, and must not have data_frozen"),
-                        flaw(
+                        problem(
                                 pool.isMasterEligible() && !a.minReplicas().equals(a.maxReplicas()),
                                 ": the number of master nodes cannot be changed automatically: set minReplicas and"
                                         + " maxReplicas to the same number"),
-                        flaw(
+                        problem(
                                 a.maxStorage() != null
                                         && !Quantities.isAtLeast(
                                                 a.maxStorage(), pool.storage().size()),
                                 ".maxStorage must be a quantity not below storage.size"),
-                        flaw(
+                        problem(
                                 Durations.parse(a.scaleUpCooldown()).isEmpty()
                                         || Durations.parse(a.scaleDownCooldown())
                                                 .isEmpty(),
@@ -49,7 +49,7 @@ final class AutoscalingBounds {
                 .flatMap(Optional::stream);
     }
 
-    private static Optional<String> flaw(boolean wrong, String words) {
-        return wrong ? Optional.of(words) : Optional.empty();
+    private static Optional<String> problem(boolean wrong, String message) {
+        return wrong ? Optional.of(message) : Optional.empty();
     }
 }

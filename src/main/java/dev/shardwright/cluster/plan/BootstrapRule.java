@@ -64,14 +64,14 @@ public enum BootstrapRule {
     }
 
     private static Optional<BootstrapDecision> claimsTerminating(BootstrapView view) {
-        if (view.startedBefore() || view.goingClaims().isEmpty()) {
+        if (view.startedBefore() || view.terminatingClaims().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(BootstrapDecision.pending(
                 ClaimsTerminating,
                 ConditionReason.WaitingForDeletion,
                 "volume claims of a deleted resource of this name are still being deleted: "
-                        + String.join(", ", view.goingClaims())));
+                        + String.join(", ", view.terminatingClaims())));
     }
 
     private static Optional<BootstrapDecision> claimsOfDifferentClusters(BootstrapView view) {
@@ -205,7 +205,7 @@ public enum BootstrapRule {
                     "volumes of an earlier resource of this name exist; the operator waits until these nodes have"
                             + " started and inspected their volumes: " + String.join(", ", silent)));
         }
-        return Optional.of(judge(view));
+        return Optional.of(evaluate(view));
     }
 
     /** Before the first StatefulSet exists, no node can have used the offer, so it can still follow the spec. */
@@ -218,7 +218,7 @@ public enum BootstrapRule {
     }
 
     /** Decides when every volume has been inspected. */
-    private static BootstrapDecision judge(BootstrapView view) {
+    private static BootstrapDecision evaluate(BootstrapView view) {
         Set<String> full = view.reports().entrySet().stream()
                 .filter(r -> !r.getValue().dataEmpty() || r.getValue().offer() != PrepareReport.Offer.NONE)
                 .map(Map.Entry::getKey)

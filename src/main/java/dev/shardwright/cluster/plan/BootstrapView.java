@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param recordedNames the names of the first master nodes in the status
  * @param wantedMasters the names of the master nodes in the current spec
  * @param claims the volume claims with the name of this cluster
- * @param goingClaims the volume claims that are being deleted
+ * @param terminatingClaims the volume claims that are being deleted
  * @param offeredNames the names of the first master nodes in the bootstrap ConfigMap; empty if there is none, or if new
  *     master nodes do not read it
  * @param startedBefore whether StatefulSets or pods exist
@@ -44,7 +44,7 @@ public record BootstrapView(
         List<String> recordedNames,
         List<String> wantedMasters,
         List<Claim> claims,
-        List<String> goingClaims,
+        List<String> terminatingClaims,
         Optional<List<String>> offeredNames,
         boolean startedBefore,
         Optional<ElasticsearchFacts.Known> known,
@@ -75,7 +75,7 @@ public record BootstrapView(
                 firstMasters(cluster),
                 masters,
                 seen.claims().stream().map(c -> claim(c, masters)).toList(),
-                seen.goingClaims().stream().map(c -> c.getMetadata().getName()).toList(),
+                seen.terminatingClaims().stream().map(c -> c.getMetadata().getName()).toList(),
                 seen.configMap(Names.bootstrap(name))
                         .filter(offer -> seen.statefulSets().stream().noneMatch(PoolStatefulSet::hasFormed))
                         .map(ConfigMaps::initialMasterNodes)

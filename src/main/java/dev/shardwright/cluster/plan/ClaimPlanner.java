@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 
 /** Plans the changes of volume claims: the cluster whose data they hold, voting exclusions, and the size. */
 final class ClaimPlanner {
-    private final PlanContext situation;
+    private final PlanContext context;
 
-    ClaimPlanner(PlanContext situation) {
-        this.situation = situation;
+    ClaimPlanner(PlanContext context) {
+        this.context = context;
     }
 
     /**
@@ -33,30 +33,30 @@ final class ClaimPlanner {
      * @param marks voting exclusions that were added or removed, by node
      * @param grow whether volumes may be enlarged
      */
-    List<KubernetesAction> effects(Map<String, Optional<String>> marks, boolean grow) {
+    List<KubernetesAction> actions(Map<String, Optional<String>> marks, boolean grow) {
         Set<String> labelled = toLabel();
-        List<KubernetesAction> effects = new ArrayList<>();
-        for (PersistentVolumeClaim claim : situation.seen().claims()) {
+        List<KubernetesAction> actions = new ArrayList<>();
+        for (PersistentVolumeClaim claim : context.seen().claims()) {
             String node = Names.nodeOf(claim.getMetadata().getName());
             Quantity size = size(claim, grow);
             boolean labels = labelled.contains(node);
             boolean grows = !size.equals(VolumeClaims.requested(claim));
             if (labels || grows || marks.containsKey(node)) {
-                effects.add(new KubernetesAction.ShapeClaim(claim, shaped(claim, node, labels, marks, size)));
+                actions.add(new KubernetesAction.ShapeClaim(claim, desired(claim, node, labels, marks, size)));
             }
         }
         // Claims of master nodes first, so that there is never only data with a label.
-        effects.sort(Comparator.comparing(e -> !isMasters(((KubernetesAction.ShapeClaim) e).before())));
-        List<KubernetesAction> all = new ArrayList<>(situation.seen().claims().stream()
+        actions.sort(Comparator.comparing(e -> !isMasters(((KubernetesAction.ShapeClaim) e).before())));
+        List<KubernetesAction> all = new ArrayList<>(context.seen().claims().stream()
                 .filter(VolumeClaims::isTracked)
                 .map(KubernetesAction.UntrackClaim::new)
                 .toList());
-        all.addAll(effects);
+        all.addAll(actions);
         return all;
     }
 
     /** Contains all fields of the operator, because a server-side apply removes those that it does not contain. */
-    private PersistentVolumeClaim shaped(
+    private PersistentVolumeClaim desired(
             PersistentVolumeClaim claim,
             String node,
             boolean label,
@@ -64,7 +64,7 @@ final class ClaimPlanner {
             Quantity size) {
         Map<String, String> labels = new HashMap<>();
         Optional<String> uuid = label
-                ? situation.bootstrap().uuid().map(Labels::uuidAsLabel)
+                ? context.bootstrap().uuid().map(Labels::uuidAsLabel)
                 : Optional.ofNullable(claim.getMetadata().getLabels().get(Labels.CLUSTER_UUID));
         uuid.ifPresent(u -> labels.put(Labels.CLUSTER_UUID, u));
         Map<String, String> annotations = new HashMap<>();
@@ -90,10 +90,10 @@ final class ClaimPlanner {
     /** A claim is labelled only when Elasticsearch lists its node as a member of the cluster with this UUID. */
     private Set<String> toLabel() {
         Optional<ElasticsearchFacts.Known> known =
-                situation.seen().elasticsearch().fresh(situation.now(), BootstrapView.FRESH);
-        Optional<String> uuid = situation.bootstrap().uuid();
+                context.seen().elasticsearch().fresh(context.now(), BootstrapView.FRESH);
+        Optional<String> uuid = context.bootstrap().uuid();
         boolean proven = uuid.isPresent()
-                && situation.bootstrap().problem().isEmpty()
+                && context.bootstrap().problem().isEmpty()
                 && known.filter(ElasticsearchFacts.Known::uuidCommitted)
                         .flatMap(ElasticsearchFacts.Known::clusterUuid)
                         .equals(uuid);
@@ -101,11 +101,11 @@ final class ClaimPlanner {
             return Set.of();
         }
         List<PersistentVolumeClaim> unlabelled = known.get().nodes().stream()
-                .flatMap(n -> situation.seen().claim(n.name()).stream()
+                .flatMap(n -> context.seen().claim(n.name()).stream()
                         .filter(c -> !VolumeClaims.isLabelled(c) && isUsedBy(n, c, known.get())))
                 .toList();
         boolean mastersSafe =
-                situation.seen().claims().stream().anyMatch(c -> isMasters(c) && VolumeClaims.isLabelled(c));
+                context.seen().claims().stream().anyMatch(c -> isMasters(c) && VolumeClaims.isLabelled(c));
         return unlabelled.stream()
                 .filter(c -> mastersSafe || isMasters(c))
                 .map(c -> Names.nodeOf(c.getMetadata().getName()))
@@ -116,7 +116,7 @@ final class ClaimPlanner {
     private boolean isUsedBy(
             ElasticsearchFacts.Node node, PersistentVolumeClaim claim, ElasticsearchFacts.Known known) {
         Optional<String> pod =
-                situation.seen().pod(node.name()).map(p -> p.getMetadata().getUid());
+                context.seen().pod(node.name()).map(p -> p.getMetadata().getUid());
         boolean newer = Timestamps.parse(claim.getMetadata().getCreationTimestamp())
                 .filter(made -> made.isAfter(known.at()))
                 .isPresent();
@@ -128,7 +128,7 @@ final class ClaimPlanner {
         Quantity now = VolumeClaims.requested(claim);
         boolean bound =
                 claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
-        Optional<NodePool> pool = situation.cluster().getSpec().pool(Labels.pool(claim));
+        Optional<NodePool> pool = context.cluster().getSpec().pool(Labels.pool(claim));
         return pool.filter(p -> grow && bound)
                 .map(p -> p.storage().size())
                 .filter(size -> Quantities.isMore(size, now.toString()))
@@ -138,7 +138,7 @@ final class ClaimPlanner {
 
     private boolean isMasters(PersistentVolumeClaim claim) {
         return claim.getMetadata().getLabels().containsKey(Labels.MASTER_ELIGIBLE)
-                || situation
+                || context
                         .cluster()
                         .getSpec()
                         .pool(Labels.pool(claim))

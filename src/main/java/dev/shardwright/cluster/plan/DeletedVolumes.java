@@ -39,13 +39,13 @@ final class DeletedVolumes {
         }
         List<ShardCopy> only = RestartRules.onlyCopies(node, s, chosen);
         if (!only.isEmpty()) {
-            return Optional.of("it has the only started copy of " + RemovalRules.words(only)
+            return Optional.of("it has the only started copy of " + RemovalRules.describe(only)
                     + ": add a replica (index.number_of_replicas), and a data node if there is no other");
         }
         List<ShardCopy> missing = s.shards().lostPrimaries();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no node has started " + RemovalRules.words(missing)
+                : Optional.of("no node has started " + RemovalRules.describe(missing)
                         + ", and the last copy may be on this volume: see GET _cluster/allocation/explain");
     }
 

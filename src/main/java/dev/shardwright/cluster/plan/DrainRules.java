@@ -79,16 +79,16 @@ final class DrainRules {
                         + allowed.size() + " of the remaining nodes can hold a copy: lower index.number_of_replicas"
                         + " or keep more nodes");
             }
-            Optional<String> crowded = crowded(index, allowed.size(), s);
-            if (crowded.isPresent()) {
-                return crowded;
+            Optional<String> shardLimitExceeded = shardLimitExceeded(index, allowed.size(), s);
+            if (shardLimitExceeded.isPresent()) {
+                return shardLimitExceeded;
             }
         }
         return Optional.empty();
     }
 
     /** Elasticsearch can limit the number of shards per node, for one index or for all. */
-    private static Optional<String> crowded(IndexInfo index, int nodes, PlanContext s) {
+    private static Optional<String> shardLimitExceeded(IndexInfo index, int nodes, PlanContext s) {
         return limit(Optional.ofNullable(index.allocation().get(PER_NODE)))
                 .filter(limit ->
                         assigned(s).filter(c -> c.index().equals(index.name())).count() > limit * nodes)
@@ -135,7 +135,7 @@ final class DrainRules {
         }
         if (moving.stream().anyMatch(c -> c.bytes().isEmpty())) {
             return Optional.of("the size of "
-                    + RemovalRules.words(
+                    + RemovalRules.describe(
                             moving.stream().filter(c -> c.bytes().isEmpty()).toList())
                     + " is not known");
         }

@@ -46,10 +46,10 @@ final class GeneralRules {
         if (s.facts().isPresent()) {
             return Optional.empty();
         }
-        Optional<Trouble> trouble = s.seen().elasticsearch().trouble();
-        if (trouble.isPresent()) {
+        Optional<Trouble> pollFailure = s.seen().elasticsearch().pollFailure();
+        if (pollFailure.isPresent()) {
             return Optional.of("no current information from Elasticsearch: "
-                    + trouble.get().message());
+                    + pollFailure.get().message());
         }
         boolean noMaster = s.seen()
                 .elasticsearch()
@@ -73,13 +73,13 @@ final class GeneralRules {
     }
 
     static Optional<String> nodeJoining(NodeView node, PlanContext s, PlannedChanges chosen) {
-        boolean comes =
+        boolean isJoining =
                 switch (node.condition().state()) {
                     case Starting, Joining, Unready, Member ->
                         node.member().isEmpty() && !StuckPods.isLate(node.pod().orElseThrow(), s.now());
                     case Absent, Scheduling, Failing, Leaving -> false;
                 };
-        return comes
+        return isJoining
                 ? Optional.of("is starting: waits until it has joined the cluster, for at most two minutes")
                 : Optional.empty();
     }

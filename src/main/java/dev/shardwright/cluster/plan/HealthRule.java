@@ -23,20 +23,20 @@ final class HealthRule {
         List<ShardCopy> shards = s.shards().all();
         List<ShardCopy> lost = s.shards().lostPrimaries();
         if (!lost.isEmpty()) {
-            return Optional.of("the cluster is red: no started primary shard of " + RemovalRules.words(lost)
+            return Optional.of("the cluster is red: no started primary shard of " + RemovalRules.describe(lost)
                     + " (see GET _cluster/allocation/explain). To restart nodes anyway, set update.ignoreRules:"
                     + " [ClusterNotHealthy]; these shards may then be unavailable for longer");
         }
         List<ShardCopy> recovering =
                 shards.stream().filter(c -> c.state() == State.INITIALIZING).toList();
         if (!recovering.isEmpty()) {
-            return Optional.of("waits for " + RemovalRules.words(recovering) + " to recover");
+            return Optional.of("waits for " + RemovalRules.describe(recovering) + " to recover");
         }
         List<ShardCopy> waiting = shards.stream()
                 .filter(c -> c.state() == State.UNASSIGNED && someNodeCouldTake(c, s))
                 .toList();
         if (!waiting.isEmpty()) {
-            return Optional.of("the cluster is yellow: waits for a replica of " + RemovalRules.words(waiting)
+            return Optional.of("the cluster is yellow: waits for a replica of " + RemovalRules.describe(waiting)
                     + " to be assigned (see GET _cluster/allocation/explain)");
         }
         // Health and shards were read one after the other, so both must say that no primary is missing.

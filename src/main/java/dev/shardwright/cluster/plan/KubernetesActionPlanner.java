@@ -26,15 +26,15 @@ final class KubernetesActionPlanner {
 
     static List<KubernetesAction> plan(PlanContext s, List<NodePlan> nodes) {
         ElasticCluster cluster = s.cluster();
-        List<KubernetesAction> effects = new ArrayList<>();
-        effects.addAll(withdrawOffer(cluster, s.seen(), s.bootstrap()));
-        effects.addAll(mastersThatMissedTheOffer(cluster, s.seen(), s.bootstrap()));
-        effects.addAll(restarts(nodes));
-        effects.addAll(replaceStuckPods(s, nodes));
-        effects.addAll(removalsWithoutStatefulSet(s, nodes));
-        effects.addAll(emptyStatefulSets(cluster, s.seen()));
-        effects.addAll(unusedRevisions(s));
-        return List.copyOf(effects);
+        List<KubernetesAction> actions = new ArrayList<>();
+        actions.addAll(withdrawOffer(cluster, s.seen(), s.bootstrap()));
+        actions.addAll(mastersThatMissedTheOffer(cluster, s.seen(), s.bootstrap()));
+        actions.addAll(restarts(nodes));
+        actions.addAll(replaceStuckPods(s, nodes));
+        actions.addAll(removalsWithoutStatefulSet(s, nodes));
+        actions.addAll(emptyStatefulSets(cluster, s.seen()));
+        actions.addAll(unusedRevisions(s));
+        return List.copyOf(actions);
     }
 
     private static List<KubernetesAction> withdrawOffer(
@@ -132,8 +132,8 @@ final class KubernetesActionPlanner {
         return seen.statefulSets().stream()
                 .filter(set -> cluster.getSpec().pool(Observation.poolOf(set)).isEmpty())
                 .filter(set -> set.getSpec().getReplicas() == 0
-                        && PoolStatefulSet.asleep(set).isEmpty())
-                .filter(set -> Observation.isTakenUp(set)
+                        && PoolStatefulSet.hibernatedReplicas(set).isEmpty())
+                .filter(set -> Observation.isObserved(set)
                         && Objects.requireNonNullElse(set.getStatus().getReplicas(), 0) == 0)
                 .filter(set -> seen.pods().stream().noneMatch(p -> Observation.poolOf(set)
                         .equals(p.getMetadata().getLabels().get(Labels.POOL))))

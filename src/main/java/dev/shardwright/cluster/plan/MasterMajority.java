@@ -29,17 +29,17 @@ import java.util.stream.IntStream;
  */
 public record MasterMajority(boolean certain, String message) {
     /** An election takes seconds when the master nodes run. Large or slow nodes need minutes to start. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
     /** Why there may be no majority. Empty if there is a master, no answer, or enough volumes are used. */
     public static Optional<MasterMajority> doubt(
             ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap, Instant now) {
         Optional<Trouble> noMaster = seen.elasticsearch()
-                .trouble()
+                .pollFailure()
                 .filter(t -> t.problem() == Problem.NO_MASTER)
                 .filter(t -> !t.at().isBefore(now.minus(BootstrapView.FRESH)));
         boolean formed = bootstrap.uuid().isPresent() && bootstrap.problem().isEmpty();
-        if (!formed || noMaster.isEmpty() || seen.elasticsearch().isBlip(now, Planner.PATIENCE)) {
+        if (!formed || noMaster.isEmpty() || seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD)) {
             return Optional.empty();
         }
         Set<String> masters = masters(cluster, seen);
@@ -47,7 +47,7 @@ public record MasterMajority(boolean certain, String message) {
         if (volumes.mayElect()) {
             return Optional.empty();
         }
-        Instant limit = now.minus(PATIENCE);
+        Instant limit = now.minus(GRACE_PERIOD);
         List<String> late = masters.stream()
                 .filter(name ->
                         seen.pod(name).filter(pod -> runsSince(pod, limit)).isEmpty())

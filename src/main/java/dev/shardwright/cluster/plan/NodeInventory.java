@@ -30,14 +30,14 @@ import java.util.stream.Stream;
 final class NodeInventory {
     private static final Duration FRESH = BootstrapView.FRESH;
     /** After this time, waiting does not help. Before, a service account or a quota may still be missing. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
     private final ElasticCluster cluster;
     private final Observation seen;
     private final Instant now;
     private final Map<String, String> revisions;
     private final Optional<Map<String, ElasticsearchFacts.Node>> members;
-    private final boolean justHeard;
+    private final boolean hasFreshFacts;
 
     private NodeInventory(ElasticCluster cluster, Observation seen, Map<String, String> revisions, Instant now) {
         this.cluster = cluster;
@@ -46,7 +46,7 @@ final class NodeInventory {
         this.revisions = revisions;
         this.members = seen.elasticsearch().fresh(now, FRESH).map(k -> k.nodes().stream()
                 .collect(Collectors.toMap(ElasticsearchFacts.Node::name, n -> n, (one, other) -> one)));
-        this.justHeard = UsableFacts.fresh(seen.elasticsearch(), now)
+        this.hasFreshFacts = UsableFacts.fresh(seen.elasticsearch(), now)
                 .filter(k -> k.masterNode().isPresent())
                 .isPresent();
     }
@@ -57,11 +57,11 @@ final class NodeInventory {
      * @param revisions the revision that the spec requires, by pool
      */
     static List<NodeView> of(ElasticCluster cluster, Observation seen, Map<String, String> revisions, Instant now) {
-        NodeInventory roster = new NodeInventory(cluster, seen, revisions, now);
+        NodeInventory inventory = new NodeInventory(cluster, seen, revisions, now);
         List<NodeView> nodes = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
-            for (int ordinal : roster.ordinals(pool.name(), pool.replicas())) {
-                nodes.add(roster.node(pool.name(), Optional.of(pool), ordinal));
+            for (int ordinal : inventory.ordinals(pool.name(), pool.replicas())) {
+                nodes.add(inventory.node(pool.name(), Optional.of(pool), ordinal));
             }
         }
         // Pools that were removed from the spec, and pods that their StatefulSet no longer has.
@@ -71,8 +71,8 @@ final class NodeInventory {
         dropped.stream()
                 .filter(pool -> cluster.getSpec().pool(pool).isEmpty())
                 .sorted()
-                .forEach(pool -> roster.ordinals(pool, 0)
-                        .forEach(ordinal -> nodes.add(roster.node(pool, Optional.empty(), ordinal))));
+                .forEach(pool -> inventory.ordinals(pool, 0)
+                        .forEach(ordinal -> nodes.add(inventory.node(pool, Optional.empty(), ordinal))));
         return List.copyOf(nodes);
     }
 
@@ -174,7 +174,7 @@ final class NodeInventory {
     private NodeCondition absent(String pool) {
         boolean refused = Optional.ofNullable(seen.creationFailures()
                         .get(Names.statefulSet(cluster.getMetadata().getName(), pool)))
-                .filter(f -> f.since().isBefore(now.minus(PATIENCE)))
+                .filter(f -> f.since().isBefore(now.minus(GRACE_PERIOD)))
                 .isPresent();
         return new NodeCondition(refused ? State.Failing : State.Absent, "");
     }
@@ -189,7 +189,7 @@ final class NodeInventory {
             return new HashSet<>(member.get().roles());
         }
         Set<String> roles = new HashSet<>();
-        spec.map(PlanContext::words).ifPresent(roles::addAll);
+        spec.map(PlanContext::roleNames).ifPresent(roles::addAll);
         // A node that is down may have a vote or the last copy of a shard, so its roles are also read from its volume
         // claim.
         Stream.of(pod, claim).flatMap(Optional::stream).forEach(object -> {
@@ -215,7 +215,7 @@ final class NodeInventory {
             Optional<ElasticsearchFacts.Node> member) {
         Optional<Set<String>> names = members.map(Map::keySet);
         return switch (intent) {
-            case Restart -> StuckPods.check(pod.orElseThrow(), names, names.filter(m -> justHeard), now);
+            case Restart -> StuckPods.check(pod.orElseThrow(), names, names.filter(m -> hasFreshFacts), now);
             // The node was never a member, according to its volume claim, its pod and Elasticsearch.
             case Remove -> claim.filter(VolumeClaims::isLabelled).isEmpty() && member.isEmpty() && neverRan(pod, claim);
             default -> true;

@@ -23,12 +23,12 @@ final class NodeMessages {
         if (node.is(Keep) && s.cluster().getSpec().hibernate() && node.pod().isEmpty()) {
             return "stopped: spec.hibernate is true, and its volume is kept";
         }
-        return takesUpSecureSettings(node, s)
+        return reloadsSecureSettings(node, s)
                 ? "reloads the changed secure settings"
                 : node.condition().message();
     }
 
-    private static boolean takesUpSecureSettings(NodeView node, PlanContext s) {
+    private static boolean reloadsSecureSettings(NodeView node, PlanContext s) {
         return node.is(Keep)
                 && node.isUp()
                 && !s.cluster().getSpec().paused()
@@ -43,7 +43,7 @@ final class NodeMessages {
     /** Why the node must change. This comes before what it waits for. */
     static String reason(NodeView node, PlanContext s) {
         return switch (node.intent()) {
-            case Restart -> node.restart().map(RestartReason::waits).orElse("") + otherImage(node, s) + "; ";
+            case Restart -> node.restart().map(RestartReason::blockedMessage).orElse("") + otherImage(node, s) + "; ";
             case Remove -> "it is no longer in the spec; ";
             default -> "";
         };
@@ -52,7 +52,7 @@ final class NodeMessages {
     /** The step that is in progress for a node that no rule blocks. */
     static String step(NodeView node, PlanContext s) {
         return switch (node.intent()) {
-            case Restart -> node.restart().map(RestartReason::happens).orElse("") + otherImage(node, s);
+            case Restart -> node.restart().map(RestartReason::stepMessage).orElse("") + otherImage(node, s);
             case Remove -> "is being removed";
             default -> "";
         };

@@ -19,19 +19,19 @@ final class NodePlanner {
     private static final List<String> TIERS =
             List.of("data_frozen", "data_cold", "data_warm", "data_hot", "data_content", "data");
 
-    private final PlanContext situation;
+    private final PlanContext context;
     private final Set<NodeRule> off;
     private final PlannedChanges chosen;
 
-    private NodePlanner(PlanContext situation, Set<NodeRule> off) {
-        this.situation = situation;
+    private NodePlanner(PlanContext context, Set<NodeRule> off) {
+        this.context = context;
         this.off = off;
-        this.chosen = new PlannedChanges(PoolSizes.of(situation).stream()
-                .collect(Collectors.toMap(PoolTarget::name, NodePlanner::awake, Math::max)));
+        this.chosen = new PlannedChanges(PoolSizes.of(context).stream()
+                .collect(Collectors.toMap(PoolTarget::name, NodePlanner::replicasWhenRunning, Math::max)));
     }
 
-    private static int awake(PoolTarget target) {
-        return target.asleep().orElse(target.replicas());
+    private static int replicasWhenRunning(PoolTarget target) {
+        return target.hibernatedReplicas().orElse(target.replicas());
     }
 
     /**
@@ -39,35 +39,35 @@ final class NodePlanner {
      *
      * @param off rules that are ignored
      */
-    static List<NodePlan> plan(PlanContext situation, Set<NodeRule> off) {
-        NodePlanner planner = new NodePlanner(situation, off);
+    static List<NodePlan> plan(PlanContext context, Set<NodeRule> off) {
+        NodePlanner planner = new NodePlanner(context, off);
         Map<String, NodePlan> plans = new HashMap<>();
-        situation.nodes().stream().sorted(order(situation)).forEach(node -> plans.put(node.name(), planner.plan(node)));
-        return situation.nodes().stream().map(n -> plans.get(n.name())).toList();
+        context.nodes().stream().sorted(order(context)).forEach(node -> plans.put(node.name(), planner.plan(node)));
+        return context.nodes().stream().map(n -> plans.get(n.name())).toList();
     }
 
     private NodePlan plan(NodeView node) {
         boolean leaving = node.is(Restart) && node.condition().state() == State.Leaving;
         if (node.is(Keep) || leaving) {
-            return new NodePlan(node, Optional.empty(), NodeMessages.of(node, situation));
+            return new NodePlan(node, Optional.empty(), NodeMessages.of(node, context));
         }
         for (NodeRule rule : NodeRule.values()) {
             boolean asked =
                     rule.appliesTo(node.intent()) && !off.contains(rule) && (!node.idle() || rule.holdsIdleNodes());
-            Optional<String> objection = asked ? rule.objection(node, situation, chosen) : Optional.empty();
-            if (objection.isPresent()) {
+            Optional<String> blocker = asked ? rule.blocker(node, context, chosen) : Optional.empty();
+            if (blocker.isPresent()) {
                 return remember(new NodePlan(
                         node,
                         Optional.of(rule),
                         NodeMessages.join(
-                                NodeMessages.reason(node, situation) + objection.get(),
-                                NodeMessages.of(node, situation))));
+                                NodeMessages.reason(node, context) + blocker.get(),
+                                NodeMessages.of(node, context))));
             }
         }
         return remember(new NodePlan(
                 node,
                 Optional.empty(),
-                NodeMessages.join(NodeMessages.step(node, situation), NodeMessages.of(node, situation))));
+                NodeMessages.join(NodeMessages.step(node, context), NodeMessages.of(node, context))));
     }
 
     private NodePlan remember(NodePlan plan) {
@@ -79,7 +79,7 @@ final class NodePlanner {
             chosen.losesVote(node);
         }
         if (node.is(Remove) && plan.blockedBy().isEmpty()) {
-            chosen.goes(node);
+            chosen.addRemoval(node);
         }
         // A node whose restart will be registered in this reconcile counts too. Otherwise all nodes would be registered
         // at once.

@@ -78,7 +78,7 @@ public enum NodeRule {
 
     /** Why a node must wait; empty if this rule does not block it. */
     interface Check {
-        Optional<String> objection(NodeView node, PlanContext situation, PlannedChanges chosen);
+        Optional<String> blocker(NodeView node, PlanContext context, PlannedChanges chosen);
     }
 
     private final Set<Intent> intents;
@@ -93,8 +93,8 @@ public enum NodeRule {
         return intents.contains(intent);
     }
 
-    Optional<String> objection(NodeView node, PlanContext situation, PlannedChanges chosen) {
-        return check.objection(node, situation, chosen);
+    Optional<String> blocker(NodeView node, PlanContext context, PlannedChanges chosen) {
+        return check.blocker(node, context, chosen);
     }
 
     /** Whether this rule also blocks nodes in which Elasticsearch does not run. */

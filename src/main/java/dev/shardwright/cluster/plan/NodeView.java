@@ -83,7 +83,7 @@ public record NodeView(
     }
 
     /** Whether its claim has the annotation that the operator excluded the node from voting. */
-    boolean isMarkedVoteless() {
+    boolean isMarkedExcluded() {
         return claim.flatMap(VotePlanner::mark).isPresent();
     }
 }

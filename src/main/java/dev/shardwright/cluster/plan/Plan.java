@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param bootstrap the state of the cluster formation
  * @param pools the number of nodes that each pool may have now
  * @param nodes one intent for each node
- * @param effects steps after the objects were applied, in order
+ * @param actions steps after the objects were applied, in order
  * @param elasticsearchSteps changes of the Elasticsearch cluster, in order
  * @param problems why the operator changes nothing; empty if there are none
  * @param paused whether the user paused the cluster
@@ -28,7 +28,7 @@ public record Plan(
         BootstrapDecision bootstrap,
         List<PoolTarget> pools,
         List<NodePlan> nodes,
-        List<KubernetesAction> effects,
+        List<KubernetesAction> actions,
         List<ElasticsearchStep> elasticsearchSteps,
         List<Problem> problems,
         boolean paused,
@@ -41,19 +41,19 @@ public record Plan(
     }
 
     /** Whether the credentials of a running cluster are kept up to date although its spec may not be applied. */
-    public boolean mayKeepUp() {
+    public boolean mayMaintain() {
         return bootstrap.problem().isEmpty() && bootstrap.state() == BootstrapStatus.State.Complete && !paused;
     }
 
     /** Whether every node is as required and no change is in progress. */
     public boolean isSettled() {
         return bootstrap.isOver()
-                && effects.isEmpty()
+                && actions.isEmpty()
                 && elasticsearchSteps.isEmpty()
                 && nodes.stream()
                         .allMatch(n -> n.intent() == NodePlanStatus.Intent.Keep
                                 && (n.state() == NodeCondition.State.Member
-                                        || (isAsleep() && n.state() == NodeCondition.State.Absent)));
+                                        || (isHibernated() && n.state() == NodeCondition.State.Absent)));
     }
 
     /** Whether nodes must change, but the operator may change nothing until a user does something, and all nodes run. */
@@ -65,8 +65,8 @@ public record Plan(
     }
 
     /** Whether the cluster is hibernated. */
-    public boolean isAsleep() {
-        return !pools.isEmpty() && pools.stream().allMatch(p -> p.asleep().isPresent());
+    public boolean isHibernated() {
+        return !pools.isEmpty() && pools.stream().allMatch(p -> p.hibernatedReplicas().isPresent());
     }
 
     /** Whether a running node will change. Then current data about shards and the voting configuration is needed. */
@@ -80,13 +80,13 @@ public record Plan(
     }
 
     /** The times at which the same observation leads to another plan, because a limit is exceeded; also past ones. */
-    public Stream<Instant> turns(Observation seen) {
+    public Stream<Instant> deadlines(Observation seen) {
         Stream<Instant> refusals =
-                seen.creationFailures().values().stream().map(f -> f.since().plus(NodeInventory.PATIENCE));
+                seen.creationFailures().values().stream().map(f -> f.since().plus(NodeInventory.GRACE_PERIOD));
         Stream<Instant> pods = nodes.stream()
                 .filter(n -> n.state() != NodeCondition.State.Member && n.state() != NodeCondition.State.Leaving)
                 .flatMap(n -> n.view().pod().stream())
-                .flatMap(StuckPods::turns);
-        return Stream.of(refusals, pods, SecureSettingsReload.turns(seen)).flatMap(moments -> moments);
+                .flatMap(StuckPods::deadlines);
+        return Stream.of(refusals, pods, SecureSettingsReload.deadlines(seen)).flatMap(moments -> moments);
     }
 }

@@ -152,13 +152,13 @@ final class PlanContext {
     /** How many nodes with a role the spec requires. */
     int wanted(String role) {
         return cluster.getSpec().nodePools().stream()
-                .filter(p -> Roles.serve(words(p), role))
+                .filter(p -> Roles.serve(roleNames(p), role))
                 .mapToInt(NodePool::replicas)
                 .sum();
     }
 
     /** The Elasticsearch names of the roles of a pool. */
-    static Set<String> words(NodePool pool) {
-        return pool.roles().stream().map(NodeRole::word).collect(Collectors.toUnmodifiableSet());
+    static Set<String> roleNames(NodePool pool) {
+        return pool.roles().stream().map(NodeRole::elasticsearchName).collect(Collectors.toUnmodifiableSet());
     }
 }

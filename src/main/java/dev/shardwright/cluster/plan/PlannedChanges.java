@@ -9,7 +9,7 @@ final class PlannedChanges {
     private final Map<String, Integer> sizes;
     private final Set<String> restarting = new HashSet<>();
     private final Set<String> draining = new HashSet<>();
-    private final Set<String> voteless = new HashSet<>();
+    private final Set<String> excludedFromVoting = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
 
     /** Starts without any step. {@code sizes} is the number of nodes that each pool may have now. */
@@ -30,16 +30,16 @@ final class PlannedChanges {
         draining.add(node.name());
     }
 
-    void goes(NodeView node) {
+    void addRemoval(NodeView node) {
         removed.add(node.name());
     }
 
     void losesVote(NodeView node) {
-        voteless.add(node.name());
+        excludedFromVoting.add(node.name());
     }
 
     boolean isLosingVote(NodeView node) {
-        return voteless.contains(node.name());
+        return excludedFromVoting.contains(node.name());
     }
 
     boolean isRestarting(NodeView node) {

@@ -24,7 +24,7 @@ public final class Planner {
      * For this time, a missing answer of Elasticsearch is treated as a short interruption in messages and in
      * PodDisruptionBudgets. No other decision uses it.
      */
-    public static final Duration PATIENCE = Duration.ofSeconds(15);
+    public static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
     private Planner() {}
 
@@ -54,27 +54,27 @@ public final class Planner {
         boolean mayAct = mayGrow && problems.isEmpty();
 
         Map<String, String> revisions = Revision.digests(cluster, seen.secureSettings());
-        List<NodeView> roster = NodeInventory.of(cluster, seen, revisions, now);
-        PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, roster, now);
+        List<NodeView> inventory = NodeInventory.of(cluster, seen, revisions, now);
+        PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, now);
         List<NodePlan> nodes = NodePlanner.plan(s, ignored(cluster, off));
         VotePlanner votes = new VotePlanner(s, nodes);
-        List<KubernetesAction> effects = new ArrayList<>();
+        List<KubernetesAction> actions = new ArrayList<>();
         if (!paused) {
-            effects.addAll(new ClaimPlanner(s).effects(mayAct ? votes.wantedMarks() : Map.of(), mayGrow));
+            actions.addAll(new ClaimPlanner(s).actions(mayAct ? votes.wantedMarks() : Map.of(), mayGrow));
         }
         List<ElasticsearchStep> steps = new ArrayList<>();
         if (mayAct) {
-            effects.addAll(KubernetesActionPlanner.plan(s, nodes));
-            effects.addAll(MetadataPlanner.plan(s, effects));
+            actions.addAll(KubernetesActionPlanner.plan(s, nodes));
+            actions.addAll(MetadataPlanner.plan(s, actions));
             steps.addAll(DrainPlanner.steps(s, nodes));
             steps.addAll(votes.steps());
             steps.addAll(ShutdownPlanner.steps(s, nodes));
         }
         return new Plan(
                 bootstrap,
-                PoolSizes.of(s, mayAct ? going(nodes) : Set.of()),
+                PoolSizes.of(s, mayAct ? removable(nodes) : Set.of()),
                 nodes,
-                List.copyOf(effects),
+                List.copyOf(actions),
                 List.copyOf(steps),
                 List.copyOf(problems),
                 paused,
@@ -89,7 +89,7 @@ public final class Planner {
                 && ShutdownPlanner.ours(s).isEmpty();
     }
 
-    private static Set<String> going(List<NodePlan> nodes) {
+    private static Set<String> removable(List<NodePlan> nodes) {
         return nodes.stream()
                 .filter(n -> n.intent() == Intent.Remove && n.blockedBy().isEmpty())
                 .map(NodePlan::node)
@@ -107,7 +107,7 @@ public final class Planner {
     private static Optional<Boolean> evictionsAllowed(ElasticCluster cluster, Observation seen, Instant now) {
         boolean notAsked = seen.elasticsearch().equals(ElasticsearchFacts.NONE)
                 && !seen.statefulSets().isEmpty();
-        if (notAsked || seen.elasticsearch().isBlip(now, PATIENCE)) {
+        if (notAsked || seen.elasticsearch().isShortOutage(now, GRACE_PERIOD)) {
             return Optional.empty();
         }
         return Optional.of(seen.elasticsearch()

@@ -36,9 +36,9 @@ public final class PoolSizes {
     /**
      * The sizes.
      *
-     * @param going names of the nodes that may be removed now
+     * @param removable names of the nodes that may be removed now
      */
-    static List<PoolTarget> of(PlanContext s, Set<String> going) {
+    static List<PoolTarget> of(PlanContext s, Set<String> removable) {
         ElasticCluster cluster = s.cluster();
         int room =
                 cluster.getSpec().totalReplicas() + cluster.getSpec().update().maxSurge() - total(s);
@@ -53,7 +53,7 @@ public final class PoolSizes {
                 continue;
             }
             room -= allowed;
-            int size = existing.orElse(0) + allowed - top(pool.name(), existing.orElse(0), s, going);
+            int size = existing.orElse(0) + allowed - top(pool.name(), existing.orElse(0), s, removable);
             targets.add(target(pool.name(), held ? Optional.empty() : Optional.of(pool), size, s));
         }
         s.seen().statefulSets().stream()
@@ -62,7 +62,7 @@ public final class PoolSizes {
                 .sorted()
                 .forEach(pool -> {
                     int size = existing(pool, cluster, s.seen()).orElse(0);
-                    targets.add(target(pool, Optional.empty(), size - top(pool, size, s, going), s));
+                    targets.add(target(pool, Optional.empty(), size - top(pool, size, s, removable), s));
                 });
         return List.copyOf(targets);
     }
@@ -75,7 +75,7 @@ public final class PoolSizes {
         return pool.isMasterEligible()
                 && s.seen()
                         .elasticsearch()
-                        .trouble()
+                        .pollFailure()
                         .filter(t -> t.problem() == Problem.NO_MASTER)
                         .isPresent()
                 && s.seen().claims().stream()
@@ -99,13 +99,13 @@ public final class PoolSizes {
     }
 
     /** How many of the last nodes of a pool may be removed. */
-    private static int top(String pool, int size, PlanContext s, Set<String> going) {
+    private static int top(String pool, int size, PlanContext s, Set<String> removable) {
         int count = 0;
         for (int ordinal = size - 1; ordinal >= 0; ordinal--) {
             int number = ordinal;
-            boolean goes = s.nodes().stream()
-                    .anyMatch(n -> n.pool().equals(pool) && n.ordinal() == number && going.contains(n.name()));
-            if (!goes) {
+            boolean isRemovable = s.nodes().stream()
+                    .anyMatch(n -> n.pool().equals(pool) && n.ordinal() == number && removable.contains(n.name()));
+            if (!isRemovable) {
                 break;
             }
             count++;
@@ -154,7 +154,7 @@ public final class PoolSizes {
         int replicas = set.getSpec().getReplicas();
         return replicas > 0
                 ? Optional.of(replicas)
-                : PoolStatefulSet.asleep(set).or(() -> Optional.of(0));
+                : PoolStatefulSet.hibernatedReplicas(set).or(() -> Optional.of(0));
     }
 
     /**

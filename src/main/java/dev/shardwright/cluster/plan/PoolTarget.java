@@ -10,7 +10,7 @@ import java.util.Optional;
  *     because it is updated later
  * @param revision the revision for new pods; empty if the pods do not change
  * @param replicas the number of nodes; different from the spec while a rule blocks a change
- * @param asleep the number of nodes before the cluster was hibernated; empty if it is not hibernated
+ * @param hibernatedReplicas the number of nodes before the cluster was hibernated; empty if it is not hibernated
  */
 public record PoolTarget(
-        String name, Optional<NodePool> pool, Optional<String> revision, int replicas, Optional<Integer> asleep) {}
+        String name, Optional<NodePool> pool, Optional<String> revision, int replicas, Optional<Integer> hibernatedReplicas) {}

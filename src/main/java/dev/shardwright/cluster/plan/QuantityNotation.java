@@ -27,7 +27,7 @@ public final class QuantityNotation {
      * The cluster with normalized quantities; {@code asked} does not change. A pool with a revision of an earlier operator
      * version, which did not normalize them, keeps its notation, because its nodes must not restart.
      */
-    public static ElasticCluster in(ElasticCluster asked, Observation seen) {
+    public static ElasticCluster normalize(ElasticCluster asked, Observation seen) {
         return asked.withSpec(asked.getSpec()
                 .withPools(pool -> !hasQuantities(pool) || isKnown(asked, pool, seen) ? pool : normalized(pool)));
     }

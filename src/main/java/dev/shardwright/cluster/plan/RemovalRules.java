@@ -35,7 +35,7 @@ final class RemovalRules {
         List<ShardCopy> lost = s.shards().lostPrimaries();
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no started copy of " + words(lost) + ": the last one may be on this node's volume");
+                : Optional.of("no started copy of " + describe(lost) + ": the last one may be on this node's volume");
     }
 
     static Optional<String> replacementsNotJoined(NodeView node, PlanContext s, PlannedChanges chosen) {
@@ -66,8 +66,8 @@ final class RemovalRules {
     static Optional<String> drainInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
         List<ShardCopy> shards = s.shards().on(node.name());
         if (!shards.isEmpty()) {
-            return Optional.of("its shards are being moved to other nodes: " + shards.size() + " left (" + words(shards)
-                    + ")" + standstill(node, shards, s, chosen));
+            return Optional.of("its shards are being moved to other nodes: " + shards.size() + " left (" + describe(shards)
+                    + ")" + whyNoShardMoves(node, shards, s, chosen));
         }
         return !node.holdsShards() || node.member().isEmpty() || s.isDraining(node)
                 ? Optional.empty()
@@ -75,7 +75,7 @@ final class RemovalRules {
     }
 
     /** Why none of the shards of a drained node moves; empty if one does. */
-    private static String standstill(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
+    private static String whyNoShardMoves(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
         boolean moves = shards.stream().anyMatch(ShardCopy::isMoving);
         if (moves || !s.isDraining(node)) {
             return "";
@@ -103,7 +103,7 @@ final class RemovalRules {
     }
 
     /** For example: logs[0], logs[1] and 3 more. */
-    static String words(List<ShardCopy> shards) {
+    static String describe(List<ShardCopy> shards) {
         return ShortList.of(
                 shards.stream().map(c -> c.index() + "[" + c.shard() + "]").toList(), MOST);
     }

@@ -20,24 +20,24 @@ enum RestartReason {
             "VolumeResize: is restarted so that its file system grows",
             "its file system grows when it is mounted again");
 
-    private final String waits;
-    private final String happens;
+    private final String blockedMessage;
+    private final String stepMessage;
     private final String cause;
 
-    RestartReason(String waits, String happens, String cause) {
-        this.waits = waits;
-        this.happens = happens;
+    RestartReason(String blockedMessage, String stepMessage, String cause) {
+        this.blockedMessage = blockedMessage;
+        this.stepMessage = stepMessage;
         this.cause = cause;
     }
 
     /** The state of the node while a rule blocks its restart. */
-    String waits() {
-        return waits;
+    String blockedMessage() {
+        return blockedMessage;
     }
 
     /** The step when no rule blocks it. */
-    String happens() {
-        return happens;
+    String stepMessage() {
+        return stepMessage;
     }
 
     /** Why its pod is deleted. */

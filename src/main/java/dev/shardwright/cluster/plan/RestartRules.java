@@ -28,7 +28,7 @@ final class RestartRules {
                 && s.seen()
                         .statefulSet(node.pool())
                         .filter(set -> wanted.equals(Observation.revisionOf(set)))
-                        .filter(Observation::isTakenUp)
+                        .filter(Observation::isObserved)
                         .isPresent();
         return current ? Optional.empty() : Optional.of("its StatefulSet does not have the changed pod template yet");
     }
@@ -117,7 +117,7 @@ final class RestartRules {
                 .toList();
         return moving.isEmpty()
                 ? Optional.empty()
-                : Optional.of("shards on it are recovering or moving: " + RemovalRules.words(moving));
+                : Optional.of("shards on it are recovering or moving: " + RemovalRules.describe(moving));
     }
 
     static Optional<String> onlyCopyOfShard(NodeView node, PlanContext s, PlannedChanges chosen) {
@@ -135,7 +135,7 @@ final class RestartRules {
         }
         IndexInfo index = s.details().indices().get(only.getFirst().index());
         boolean byChoice = index != null && index.replicas() == 0 && !index.autoExpands();
-        return Optional.of("holds the only started copy of " + RemovalRules.words(only)
+        return Optional.of("holds the only started copy of " + RemovalRules.describe(only)
                 + (byChoice
                         ? ": add a replica to " + index.name() + " (index.number_of_replicas), or set"
                                 + " update.ignoreRules: [OnlyCopyOfShard] to accept that it is unavailable during"
@@ -157,7 +157,7 @@ final class RestartRules {
         return shared.isEmpty()
                 ? Optional.empty()
                 : Optional.of("waits for " + down.get().name() + ", which may have copies of "
-                        + RemovalRules.words(shared) + " too");
+                        + RemovalRules.describe(shared) + " too");
     }
 
     /** The shards on a node of which no other node has a started copy. */

@@ -20,7 +20,7 @@ public final class SecureSettingsReload {
     static final Duration MARGIN = Duration.ofMinutes(2);
 
     /** After this time, a node had several attempts. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
     private SecureSettingsReload() {}
 
@@ -47,16 +47,16 @@ public final class SecureSettingsReload {
     }
 
     /** The times at which nodes that have not reloaded a change are overdue. */
-    static Stream<Instant> turns(Observation seen) {
+    static Stream<Instant> deadlines(Observation seen) {
         return seen.secureSettingsChange().stream()
                 .filter(change -> seen.pods().stream().anyMatch(pod -> !has(pod, change)))
-                .map(change -> change.at().plus(PATIENCE));
+                .map(change -> change.at().plus(GRACE_PERIOD));
     }
 
     /** Whether a node is overdue. A node that never ran reads the settings when it starts. */
     static boolean isOverdue(Pod pod, SecureSettingsChange change, Instant now) {
         return !has(pod, change)
                 && NodeCondition.everRan(pod)
-                && !now.isBefore(change.at().plus(PATIENCE));
+                && !now.isBefore(change.at().plus(GRACE_PERIOD));
     }
 }

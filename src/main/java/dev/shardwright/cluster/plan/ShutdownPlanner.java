@@ -44,12 +44,12 @@ final class ShutdownPlanner {
             }
         }
         ours(s).stream()
-                .filter(e -> !isUnderWay(e, s, plans))
+                .filter(e -> !isInProgress(e, s, plans))
                 .forEach(e -> steps.add(new ElasticsearchStep.ForgetShutdown(e.nodeId())));
         return steps;
     }
 
-    private static boolean isUnderWay(Shutdowns.Entry entry, PlanContext s, List<NodePlan> plans) {
+    private static boolean isInProgress(Shutdowns.Entry entry, PlanContext s, List<NodePlan> plans) {
         Optional<NodePlan> plan =
                 plans.stream().filter(p -> RestartRules.isOf(entry, p.view())).findFirst();
         if (plan.isPresent()) {

@@ -145,7 +145,7 @@ public enum SpecRule {
             return Optional.empty();
         }
         // If the record is missing, it is unknown whether the nodes could be elected.
-        boolean onlyVoted = roles(set, cluster, seen).contains(NodeRole.VOTING_ONLY.word());
+        boolean onlyVoted = roles(set, cluster, seen).contains(NodeRole.VOTING_ONLY.elasticsearchName());
         // The digest is calculated last, because it takes the most time.
         boolean lost = !onlyVoted
                 && !Observation.revisionOf(set)
@@ -256,10 +256,10 @@ public enum SpecRule {
             if (pool.podTemplate().isEmpty() || isFrozen(pool, cluster, seen)) {
                 continue;
             }
-            TemplateOverlay.flaw(pool.podTemplate())
-                    .ifPresent(flaw -> problems.add(new Problem(
+            TemplateOverlay.problem(pool.podTemplate())
+                    .ifPresent(problem -> problems.add(new Problem(
                             ConditionReason.InvalidPodTemplate,
-                            "spec.nodePools[" + pool.name() + "].podTemplate: " + flaw)));
+                            "spec.nodePools[" + pool.name() + "].podTemplate: " + problem)));
         }
         return problems;
     }

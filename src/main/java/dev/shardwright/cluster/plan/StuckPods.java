@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Pods that can be replaced whatever the health of the cluster, because Elasticsearch does not run in them. */
 final class StuckPods {
     /** Each step of a start normally takes less time than this. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
 
     private static final int CRASHES = 3;
 
@@ -60,13 +60,13 @@ final class StuckPods {
     /** Whether a pod had more than enough time to join the cluster since it or its container was started. */
     static boolean isLate(Pod pod, Instant now) {
         Instant begun = runsSince(pod).orElseGet(() -> Timestamps.created(pod));
-        return begun.isBefore(now.minus(PATIENCE));
+        return begun.isBefore(now.minus(GRACE_PERIOD));
     }
 
     /** The times at which a pod that does not change becomes late or stuck. */
-    static Stream<Instant> turns(Pod pod) {
+    static Stream<Instant> deadlines(Pod pod) {
         return Stream.concat(Stream.of(Timestamps.created(pod)), runsSince(pod).stream())
-                .map(begun -> begun.plus(PATIENCE));
+                .map(begun -> begun.plus(GRACE_PERIOD));
     }
 
     /** When Elasticsearch was started in a pod; empty if it does not run. */
@@ -99,12 +99,12 @@ final class StuckPods {
     static boolean isStuck(Pod pod, Instant now) {
         if (NodeCondition.everRan(pod)) {
             return Stream.concat(NodeCondition.elasticsearchStatus(pod).stream(), waitingToCrash(pod))
-                    .anyMatch(StuckPods::crashesAgainAndAgain);
+                    .anyMatch(StuckPods::isCrashLooping);
         }
-        return Timestamps.created(pod).isBefore(now.minus(PATIENCE));
+        return Timestamps.created(pod).isBefore(now.minus(GRACE_PERIOD));
     }
 
-    private static boolean crashesAgainAndAgain(ContainerStatus status) {
+    private static boolean isCrashLooping(ContainerStatus status) {
         return status.getState() != null
                 && status.getState().getRunning() == null
                 && status.getRestartCount() != null

@@ -203,13 +203,13 @@ final class UpgradeCheck {
 
     /** Elasticsearch does not allocate replicas to such a node, also not those that it held before its restart. */
     private void disks() {
-        Room room = facts.room();
-        List<String> full = room.disks().stream()
-                .filter(disk -> disk.available() < room.low().free(disk.total()))
+        Room capacity = facts.capacity();
+        List<String> full = capacity.disks().stream()
+                .filter(disk -> disk.available() < capacity.low().free(disk.total()))
                 .map(NodeDisk::node)
                 .sorted()
                 .toList();
-        if (!full.isEmpty() && room.disks().size() > 1) {
+        if (!full.isEmpty() && capacity.disks().size() > 1) {
             obstacles.add("the disks of these nodes are fuller than the low disk watermark: " + listed(full)
                     + ". After a restart, Elasticsearch would not give them their replicas back. Delete data, or increase"
                     + " nodePools[].storage.size");

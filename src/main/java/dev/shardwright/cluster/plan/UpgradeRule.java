@@ -34,7 +34,7 @@ public final class UpgradeRule {
     static final Duration FRESH = Duration.ofMinutes(3);
 
     /** Elasticsearch may fail to answer for a moment. After this time, a user must do something. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
     private UpgradeRule() {}
 
@@ -62,12 +62,12 @@ public final class UpgradeRule {
         }
         return switch (reading.get().reply()) {
             case Failure<UpgradeFacts>(var problem, var message) ->
-                reading.get().since().isAfter(now.minus(PATIENCE))
+                reading.get().since().isAfter(now.minus(GRACE_PERIOD))
                         ? checking(upgrade, " (" + message + ")")
                         : Optional.of(new Problem(
                                 ConditionReason.UpgradeBlocked,
                                 "spec.version: it is not known whether the cluster can run Elasticsearch "
-                                        + upgrade.wanted + ": " + message + " " + wayOut(upgrade, seen)
+                                        + upgrade.wanted + ": " + message + " " + advice(upgrade, seen)
                                         + ". To upgrade without this check, set update.ignoreRules: [UpgradeBlocked]"));
             case Answer<UpgradeFacts>(var facts) -> {
                 Findings found = UpgradeCheck.of(cluster.getSpec(), upgrade.running, upgrade.wanted, facts);
@@ -84,7 +84,7 @@ public final class UpgradeRule {
     }
 
     /** Nodes of a hibernated cluster do not start before this is resolved, so that waiting does not help. */
-    private static String wayOut(Upgrade upgrade, Observation seen) {
+    private static String advice(Upgrade upgrade, Observation seen) {
         return seen.pods().isEmpty()
                 ? "No node runs that could answer. Set spec.version back to " + upgrade.running
                         + ", start the nodes (spec.hibernate: false), and then upgrade"

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class VolumeResize {
     /** By then, a kubelet that can enlarge the file system of a running pod has done it. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
     private VolumeResize() {}
 
@@ -28,7 +28,7 @@ public final class VolumeResize {
     }
 
     /** When to check again the volumes that still have time; empty if there are none. */
-    public static Optional<Duration> lookAgain(Observation seen, Instant now) {
+    public static Optional<Duration> recheckAfter(Observation seen, Instant now) {
         return seen.claims().stream()
                 .flatMap(claim -> seen.pod(Names.nodeOf(claim.getMetadata().getName())).stream()
                         .flatMap(pod -> due(pod, claim).stream()))
@@ -42,7 +42,7 @@ public final class VolumeResize {
         return waitsSince(claim)
                 .filter(since -> NodeCondition.everRan(pod))
                 .filter(since -> Timestamps.created(pod).isBefore(since))
-                .map(since -> since.plus(PATIENCE));
+                .map(since -> since.plus(GRACE_PERIOD));
     }
 
     private static Optional<Instant> waitsSince(PersistentVolumeClaim claim) {

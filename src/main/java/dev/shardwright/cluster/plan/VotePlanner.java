@@ -25,20 +25,20 @@ import java.util.stream.Collectors;
 final class VotePlanner {
     private static final String ABSENT = "_absent_";
 
-    private final PlanContext situation;
+    private final PlanContext context;
     private final Map<String, String> marks;
     private final Set<String> leaving;
     private final List<String> others;
 
-    VotePlanner(PlanContext situation, List<NodePlan> plans) {
-        this.situation = situation;
-        this.marks = marks(situation);
+    VotePlanner(PlanContext context, List<NodePlan> plans) {
+        this.context = context;
+        this.marks = marks(context);
         this.leaving = plans.stream()
                 .filter(p -> p.intent() == Remove && p.view().isMasterEligible())
                 .filter(p -> p.view().member().isPresent() && p.passed(NodeRule.OtherMasterChanging))
                 .map(NodePlan::node)
                 .collect(Collectors.toCollection(TreeSet::new));
-        this.others = situation.exclusions().stream()
+        this.others = context.exclusions().stream()
                 .filter(e -> marks.keySet().stream().noneMatch(node -> isOf(e, node)))
                 .map(VotingExclusion::nodeName)
                 .sorted()
@@ -64,7 +64,7 @@ final class VotePlanner {
     /** The required annotations of the nodes whose annotation changes. Empty: the annotation is removed. */
     Map<String, Optional<String>> wantedMarks() {
         Map<String, Optional<String>> wanted = new TreeMap<>();
-        if (situation.facts().isEmpty()) {
+        if (context.facts().isEmpty()) {
             return wanted;
         }
         leaving.forEach(node -> wanted.put(node, Optional.of(String.join(",", others))));
@@ -79,7 +79,7 @@ final class VotePlanner {
     }
 
     List<ElasticsearchStep> steps() {
-        if (situation.facts().isEmpty()) {
+        if (context.facts().isEmpty()) {
             return List.of();
         }
         List<ElasticsearchStep> lost = toKeep().stream()
@@ -96,32 +96,32 @@ final class VotePlanner {
             return List.of(new ElasticsearchStep.ExcludeFromVoting(next.get()));
         }
         return mayClear()
-                ? List.of(new ElasticsearchStep.ClearVotingExclusions(Set.copyOf(situation.exclusions()), toKeep()))
+                ? List.of(new ElasticsearchStep.ClearVotingExclusions(Set.copyOf(context.exclusions()), toKeep()))
                 : List.of();
     }
 
     private boolean mayClear() {
-        boolean owed = staying().stream().anyMatch(this::isExcluded);
+        boolean mustVoteAgain = staying().stream().anyMatch(this::isExcluded);
         boolean needed = marks.keySet().stream().anyMatch(node -> !staying().contains(node) && isExcluded(node));
         boolean recorded = staying().stream().allMatch(node -> marks.get(node).equals(String.join(",", toKeep())));
         // An exclusion without a node name could not be added again.
         boolean nameless = others.contains(ABSENT);
-        return owed && !needed && recorded && !nameless;
+        return mustVoteAgain && !needed && recorded && !nameless;
     }
 
     /** Nodes with an annotation that must vote again, or that no longer exist. */
     private Set<String> staying() {
         return marks.keySet().stream()
-                .filter(node -> !leaving.contains(node) && !isOnItsWayOut(node))
+                .filter(node -> !leaving.contains(node) && !isLeaving(node))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** If the exclusion were cleared, a node whose pod still exists would vote again. */
-    private boolean isOnItsWayOut(String node) {
-        boolean member = situation.facts().stream()
+    private boolean isLeaving(String node) {
+        boolean member = context.facts().stream()
                 .flatMap(k -> k.nodes().stream())
                 .anyMatch(n -> n.name().equals(node));
-        return situation
+        return context
                 .node(node)
                 .map(n -> n.is(Remove) && (member || n.pod().isPresent()))
                 .orElse(member);
@@ -138,12 +138,12 @@ final class VotePlanner {
     }
 
     private boolean isExcluded(String node) {
-        return situation.exclusions().stream().anyMatch(e -> isOf(e, node));
+        return context.exclusions().stream().anyMatch(e -> isOf(e, node));
     }
 
     private boolean isOf(VotingExclusion exclusion, String node) {
         return exclusion.nodeName().equals(node)
-                || situation
+                || context
                         .node(node)
                         .filter(n -> PlanContext.isOf(exclusion, n))
                         .isPresent();

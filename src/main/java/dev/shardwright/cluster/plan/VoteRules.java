@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Rules for guarantee 2: a majority of the voting configuration stays available. */
 final class VoteRules {
     /** With fewer nodes in the voting configuration, there is no majority without one of them. */
-    private static final int FEWEST_THAT_CAN_SPARE_ONE = 3;
+    private static final int MIN_FAULT_TOLERANT_VOTERS = 3;
 
     private VoteRules() {}
 
@@ -29,7 +29,7 @@ final class VoteRules {
             return Optional.of("waits for " + leaving.get().name() + " to be removed: master nodes are removed one"
                     + " at a time");
         }
-        return votesToGiveBack(s)
+        return exclusionToClear(s)
                 .map(other -> "waits until the voting exclusion of " + other + " is removed")
                 .or(() -> s.nodes().stream()
                         .filter(n -> !n.equals(node) && !n.is(Remove) && n.isMasterEligible())
@@ -57,7 +57,7 @@ final class VoteRules {
                 .filter(s.voters()::contains)
                 .isPresent();
         return s.isExcluded(node)
-                        && node.isMarkedVoteless()
+                        && node.isMarkedExcluded()
                         && !votes
                         && !s.voters().isEmpty()
                 ? Optional.empty()
@@ -77,7 +77,7 @@ final class VoteRules {
                 .filter(n -> !n.equals(node) && n.isMasterEligible() && !n.is(Remove))
                 .allMatch(n -> n.isUp() && chosen.stays(n));
         // With one or two master nodes, a restart always leaves the cluster without a master for some time.
-        return !voters.isEmpty() && voters.size() < FEWEST_THAT_CAN_SPARE_ONE && othersUp
+        return !voters.isEmpty() && voters.size() < MIN_FAULT_TOLERANT_VOTERS && othersUp
                 ? Optional.empty()
                 : Optional.of("without it " + up + " of " + voters.size()
                         + " voting nodes would be available, which is no majority: waits for the other master nodes");
@@ -106,13 +106,13 @@ final class VoteRules {
         }
         return s.nodes().stream()
                 .filter(n ->
-                        (chosen.isLosingVote(n) && n.member().isPresent()) || (n.isMarkedVoteless() && s.isExcluded(n)))
+                        (chosen.isLosingVote(n) && n.member().isPresent()) || (n.isMarkedExcluded() && s.isExcluded(n)))
                 .findFirst()
                 .map(n -> "waits for " + n.name() + ": the voting configuration is changing");
     }
 
     /** A node that the operator excluded from voting, and that is not removed, or no longer. */
-    private static Optional<String> votesToGiveBack(PlanContext s) {
+    private static Optional<String> exclusionToClear(PlanContext s) {
         return VotePlanner.marks(s).keySet().stream()
                 .filter(name -> s.node(name).filter(n -> n.is(Remove)).isEmpty())
                 .findFirst();

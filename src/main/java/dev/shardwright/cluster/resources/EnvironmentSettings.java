@@ -40,7 +40,7 @@ final class EnvironmentSettings {
     private static final Pattern HEAP = Pattern.compile("-Xm[sx]|-XX:(Initial|Min|Max)(HeapSize|RAMPercentage)");
 
     /** With one of these settings, a node with an empty volume could form a cluster. With these values it cannot. */
-    private static final Map<String, String> FOUNDING =
+    private static final Map<String, String> BOOTSTRAP_SETTINGS =
             Map.of("cluster.initial_master_nodes", "[]", "discovery.type", "multi-node");
 
     private EnvironmentSettings() {}
@@ -99,12 +99,12 @@ final class EnvironmentSettings {
      * accepted such variables, and the variables in envFrom are unknown: entries in env override them. Running pods do
      * not change.
      */
-    static PodTemplateSpec withoutFounding(PodTemplateSpec template) {
-        return canFound(template)
+    static PodTemplateSpec withoutBootstrapSettings(PodTemplateSpec template) {
+        return canFormCluster(template)
                 ? new PodTemplateSpecBuilder(template)
                         .editSpec()
                         .editMatchingContainer(c -> Names.CONTAINER.equals(c.getName()))
-                        .removeMatchingFromEnv(e -> isFounding(e.getName()))
+                        .removeMatchingFromEnv(e -> isBootstrapSetting(e.getName()))
                         .addAllToEnv(harmless(template))
                         .endContainer()
                         .endSpec()
@@ -113,10 +113,10 @@ final class EnvironmentSettings {
     }
 
     /** Whether a variable can allow pods of a template to form a cluster. */
-    static boolean canFound(PodTemplateSpec template) {
+    static boolean canFormCluster(PodTemplateSpec template) {
         Map<String, String> found = elasticsearch(template)
                 .flatMap(c -> ProtectedPodFields.each(c.getEnv()))
-                .filter(e -> isFounding(e.getName()))
+                .filter(e -> isBootstrapSetting(e.getName()))
                 .collect(toMap(EnvVar::getName, EnvironmentSettings::text, (one, other) -> other));
         return !found.equals(harmless(template).stream().collect(toMap(EnvVar::getName, EnvironmentSettings::text)));
     }
@@ -125,7 +125,7 @@ final class EnvironmentSettings {
     private static List<EnvVar> harmless(PodTemplateSpec template) {
         boolean none = elasticsearch(template)
                 .allMatch(c -> ProtectedPodFields.each(c.getEnvFrom()).findAny().isEmpty()
-                        && ProtectedPodFields.each(c.getEnv()).noneMatch(e -> isFounding(e.getName())));
+                        && ProtectedPodFields.each(c.getEnv()).noneMatch(e -> isBootstrapSetting(e.getName())));
         if (none) {
             return List.of();
         }
@@ -133,7 +133,7 @@ final class EnvironmentSettings {
                 .flatMap(annotations -> ElasticVersion.parse(annotations.getOrDefault(Labels.VERSION, "")))
                 .filter(version -> version.major() < 8)
                 .isPresent();
-        return FOUNDING.entrySet().stream()
+        return BOOTSTRAP_SETTINGS.entrySet().stream()
                 .flatMap(e -> Stream.of(e.getKey(), variable(e.getKey()))
                         .map(name -> new EnvVar(name, ignored ? null : e.getValue(), null)))
                 .sorted(Comparator.comparing(EnvVar::getName))
@@ -145,8 +145,8 @@ final class EnvironmentSettings {
                 .filter(c -> Names.CONTAINER.equals(c.getName()));
     }
 
-    private static boolean isFounding(String variable) {
-        return setting(variable).filter(FOUNDING::containsKey).isPresent();
+    private static boolean isBootstrapSetting(String variable) {
+        return setting(variable).filter(BOOTSTRAP_SETTINGS::containsKey).isPresent();
     }
 
     /** A variable with valueFrom is always replaced. */

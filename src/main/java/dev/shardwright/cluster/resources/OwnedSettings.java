@@ -113,7 +113,7 @@ public final class OwnedSettings {
         // The operator drains nodes by this attribute. Administrators use other attributes in their filters.
         owned.put("node.attr." + ClusterSettings.DRAIN_ATTRIBUTE, "${POD_NAME}");
         owned.put("node.attr." + NodeView.POD_ATTRIBUTE, "${POD_UID}");
-        owned.put(ROLES, pool.roles().stream().map(NodeRole::word).toList());
+        owned.put(ROLES, pool.roles().stream().map(NodeRole::elasticsearchName).toList());
         owned.put("network.host", "0.0.0.0");
         owned.put("network.publish_host", "${POD_IP}");
         owned.put("http.port", Names.HTTP_PORT);

@@ -138,7 +138,7 @@ final class PodTemplate {
                 .withEnv(env)
                 .withResources(small)
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .withSecurityContext(confined())
+                .withSecurityContext(restrictedContext())
                 .withVolumeMounts(volumes.prepareMounts())
                 .build();
     }
@@ -152,7 +152,7 @@ final class PodTemplate {
                 .withArgs(plugins)
                 .withResources(small)
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .withSecurityContext(confined())
+                .withSecurityContext(restrictedContext())
                 .withVolumeMounts(volumes.pluginMounts())
                 .build();
     }
@@ -180,12 +180,12 @@ final class PodTemplate {
                 // prepare.sh makes Elasticsearch write there why it cannot start.
                 .withTerminationMessagePath(PodPaths.LOGS + "/termination-log")
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .withSecurityContext(confined())
+                .withSecurityContext(restrictedContext())
                 .withVolumeMounts(volumes.elasticsearchMounts())
                 .build();
     }
 
-    private static SecurityContext confined() {
+    private static SecurityContext restrictedContext() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withPrivileged(false)

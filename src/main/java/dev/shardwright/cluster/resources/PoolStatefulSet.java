@@ -35,7 +35,7 @@ public final class PoolStatefulSet {
      * The desired StatefulSet.
      *
      * @param replicas the number of nodes that the plan allows now
-     * @param asleep the number of nodes before the cluster was hibernated; empty if it is not hibernated
+     * @param hibernatedReplicas the number of nodes before the cluster was hibernated; empty if it is not hibernated
      * @param existing the existing StatefulSet: its volume claim template cannot change and is kept
      */
     public static StatefulSet of(
@@ -43,34 +43,34 @@ public final class PoolStatefulSet {
             NodePool pool,
             Revision revision,
             int replicas,
-            Optional<Integer> asleep,
+            Optional<Integer> hibernatedReplicas,
             Optional<StatefulSet> existing) {
         return build(
                 cluster,
                 pool.name(),
                 revision.hash(),
                 replicas,
-                asleep,
+                hibernatedReplicas,
                 revision.template(),
                 existing.map(PoolStatefulSet::sameClaim).orElseGet(() -> claim(cluster, pool)));
     }
 
     /** The existing StatefulSet with another number of nodes. Its pod template does not change. */
     public static StatefulSet resized(
-            ElasticCluster cluster, String pool, StatefulSet existing, int replicas, Optional<Integer> asleep) {
+            ElasticCluster cluster, String pool, StatefulSet existing, int replicas, Optional<Integer> hibernatedReplicas) {
         return build(
                 cluster,
                 pool,
                 existing.getMetadata().getAnnotations().getOrDefault(Labels.REVISION, ""),
                 replicas,
-                asleep,
+                hibernatedReplicas,
                 existing.getSpec().getTemplate(),
                 sameClaim(existing));
     }
 
     /** Whether variables of the Elasticsearch container allow new pods of a StatefulSet to form a separate cluster. */
-    public static boolean canFound(StatefulSet set) {
-        return EnvironmentSettings.canFound(set.getSpec().getTemplate());
+    public static boolean canFormCluster(StatefulSet set) {
+        return EnvironmentSettings.canFormCluster(set.getSpec().getTemplate());
     }
 
     /**
@@ -80,7 +80,7 @@ public final class PoolStatefulSet {
      */
     public static StatefulSet withOffer(StatefulSet set, boolean formed) {
         PodTemplateSpec template = set.getSpec().getTemplate();
-        PodTemplateSpec safe = formed ? EnvironmentSettings.withoutFounding(template) : template;
+        PodTemplateSpec safe = formed ? EnvironmentSettings.withoutBootstrapSettings(template) : template;
         Volume wanted = PodVolumes.bootstrap(template.getMetadata().getLabels().get(Labels.CLUSTER), formed);
         if (offer(set).filter(volume -> !volume.equals(wanted)).isPresent()) {
             safe = new PodTemplateSpecBuilder(safe)
@@ -116,8 +116,8 @@ public final class PoolStatefulSet {
     }
 
     /** How many nodes a hibernated StatefulSet had. */
-    public static Optional<Integer> asleep(StatefulSet set) {
-        return Labels.annotation(set, Labels.ASLEEP)
+    public static Optional<Integer> hibernatedReplicas(StatefulSet set) {
+        return Labels.annotation(set, Labels.HIBERNATED_REPLICAS)
                 .filter(n -> n.matches("\\d{1,4}"))
                 .map(Integer::valueOf);
     }
@@ -127,14 +127,14 @@ public final class PoolStatefulSet {
             String pool,
             String revision,
             int replicas,
-            Optional<Integer> asleep,
+            Optional<Integer> hibernatedReplicas,
             PodTemplateSpec template,
             PersistentVolumeClaim claim) {
         String name = cluster.getMetadata().getName();
         boolean delete = cluster.getSpec().volumeRetention() == VolumeRetention.Delete;
         Map<String, String> annotations = new HashMap<>();
         annotations.put(Labels.REVISION, revision);
-        asleep.ifPresent(n -> annotations.put(Labels.ASLEEP, String.valueOf(n)));
+        hibernatedReplicas.ifPresent(n -> annotations.put(Labels.HIBERNATED_REPLICAS, String.valueOf(n)));
         return new StatefulSetBuilder()
                 .withMetadata(Ownership.metadata(cluster, Names.statefulSet(name, pool))
                         .addToLabels(Labels.POOL, pool)
@@ -162,7 +162,7 @@ public final class PoolStatefulSet {
     }
 
     private static PodTemplateSpec labelled(ElasticCluster cluster, PodTemplateSpec template) {
-        ObjectMeta metadata = SpecMetadata.in(cluster, template.getMetadata());
+        ObjectMeta metadata = SpecMetadata.applyTo(cluster, template.getMetadata());
         return metadata.equals(template.getMetadata())
                 ? template
                 : new PodTemplateSpecBuilder(template).withMetadata(metadata).build();
@@ -174,7 +174,7 @@ public final class PoolStatefulSet {
         labels.put(Labels.RESOURCE_UID, cluster.getMetadata().getUid());
         Storage storage = pool.storage();
         ObjectMeta metadata = new ObjectMetaBuilder().withLabels(labels).build();
-        return claim(SpecMetadata.in(cluster, metadata), new Quantity(storage.size()), storage.storageClassName());
+        return claim(SpecMetadata.applyTo(cluster, metadata), new Quantity(storage.size()), storage.storageClassName());
     }
 
     private static PersistentVolumeClaim sameClaim(StatefulSet existing) {

@@ -29,11 +29,11 @@ final class Spreading {
                 .withMatchLabels(Labels.selector(cluster.getMetadata().getName()))
                 .endLabelSelector()
                 .build();
-        PodAntiAffinityBuilder apart = new PodAntiAffinityBuilder();
+        PodAntiAffinityBuilder antiAffinity = new PodAntiAffinityBuilder();
         return switch (cluster.getSpec().placement().spread()) {
-            case Required -> build(apart.withRequiredDuringSchedulingIgnoredDuringExecution(sameHost));
+            case Required -> build(antiAffinity.withRequiredDuringSchedulingIgnoredDuringExecution(sameHost));
             case Preferred ->
-                build(apart.withPreferredDuringSchedulingIgnoredDuringExecution(
+                build(antiAffinity.withPreferredDuringSchedulingIgnoredDuringExecution(
                         new WeightedPodAffinityTerm(sameHost, WEIGHT)));
             case None -> null;
         };
@@ -56,7 +56,7 @@ final class Spreading {
                 .build());
     }
 
-    private static Affinity build(PodAntiAffinityBuilder apart) {
-        return new AffinityBuilder().withPodAntiAffinity(apart.build()).build();
+    private static Affinity build(PodAntiAffinityBuilder antiAffinity) {
+        return new AffinityBuilder().withPodAntiAffinity(antiAffinity.build()).build();
     }
 }

@@ -79,7 +79,7 @@ public final class TemplateOverlay {
     }
 
     /** Why an overlay is not a valid pod template; empty if it is. */
-    public static Optional<String> flaw(Map<String, Object> overlay) {
+    public static Optional<String> problem(Map<String, Object> overlay) {
         try {
             PodTemplateSpec template = merge(new PodTemplateSpec(), overlay);
             return Stream.ofNullable(template.getSpec())

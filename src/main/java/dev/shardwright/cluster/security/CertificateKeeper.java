@@ -31,7 +31,7 @@ final class CertificateKeeper {
     private final StoredCertificate transport;
     private final StoredCertificate http;
     private final List<Problem> warnings = new ArrayList<>();
-    private final List<Problem> flaws = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
 
     CertificateKeeper(
             ElasticCluster cluster,
@@ -68,10 +68,10 @@ final class CertificateKeeper {
             List<CertificateStatus> statuses,
             boolean rotating,
             List<Problem> warnings,
-            List<Problem> flaws) {}
+            List<Problem> problems) {}
 
     /** The desired state of all certificates. */
-    Kept keep(Optional<Map<String, Set<String>>> loaded) {
+    Kept reconcile(Optional<Map<String, Set<String>>> loaded) {
         Optional<Authorities> stored = authoritiesSecret.flatMap(secret -> AuthoritiesSecret.read(secret, checks));
         if (stored.isEmpty() && transport.isUsable()) {
             return withoutAuthorities();
@@ -80,13 +80,13 @@ final class CertificateKeeper {
                 Optional.ofNullable(cluster.getSpec().certificates().rotationTrigger());
         Authorities before = stored.orElseGet(() ->
                 Authorities.first(AuthorityPair.create(cluster.getMetadata().getName(), now), trigger));
-        RotationContext situation = new RotationContext(before, leaves(before), trigger, loaded, checks, now);
+        RotationContext context = new RotationContext(before, leaves(before), trigger, loaded, checks, now);
         Authorities authorities =
-                RotationStep.of(situation).take(situation, cluster.getMetadata().getName());
+                RotationStep.of(context).take(context, cluster.getMetadata().getName());
 
         CertificateNames names = new CertificateNames(cluster);
         names.invalid()
-                .forEach(name -> flaws.add(new Problem(
+                .forEach(name -> problems.add(new Problem(
                         ConditionReason.InvalidSpec,
                         "spec.http.tls.subjectAltNames: " + name + " is neither a host name nor an IP address: correct"
                                 + " or remove it")));
@@ -103,7 +103,7 @@ final class CertificateKeeper {
                 Optional.of(newTransport),
                 newHttp,
                 Optional.of(authorities.trustedHttp()),
-                CertificateStatuses.words(after),
+                CertificateStatuses.describe(after),
                 authorities.phase() != Authorities.Phase.Stable);
     }
 
@@ -150,7 +150,7 @@ final class CertificateKeeper {
                 CertificateStatuses.of(newTransport, newHttp, tls.secretName() != null, rotation, checks),
                 rotating,
                 warnings,
-                flaws);
+                problems);
     }
 
     private List<Leaf> leaves(Authorities authorities) {
@@ -186,7 +186,7 @@ final class CertificateKeeper {
         return Optional.ofNullable(tls.secretName()).filter(s -> tls.enabled()).flatMap(source -> {
             HttpCertificateCopy own = HttpCertificateCopy.of(source, userSecrets.apply(source), http, checks, now);
             own.warning().ifPresent(warnings::add);
-            own.flaw().ifPresent(flaws::add);
+            own.problem().ifPresent(problems::add);
             return own.copy();
         });
     }

@@ -27,16 +27,16 @@ final class CertificateStatuses {
     }
 
     /** The progress of a replacement for messages; empty if there is none. */
-    static Optional<String> words(RotationContext situation) {
-        String since = situation.authorities().since().map(s -> " since " + s).orElse("");
-        return switch (situation.authorities().phase()) {
+    static Optional<String> describe(RotationContext context) {
+        String since = context.authorities().since().map(s -> " since " + s).orElse("");
+        return switch (context.authorities().phase()) {
             case Stable -> Optional.empty();
             case Spreading ->
                 Optional.of("nodes receive a new certificate authority" + since + "; it waits for "
-                        + nodes(situation.lacking()) + " to trust it");
+                        + nodes(context.lacking()) + " to trust it");
             case Switched ->
                 Optional.of("the new certificate authority is in use" + since + "; it waits for "
-                        + nodes(situation.lacking()) + " to use the new certificates");
+                        + nodes(context.lacking()) + " to use the new certificates");
         };
     }
 

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
  * @param certificates the data for the status and for metrics
  * @param rotating whether certificate authorities are being replaced. This continues only when nodes have loaded
  *     certificates
- * @param flaws why the spec cannot be applied. The objects that they concern do not change
+ * @param problems why the spec cannot be applied. The objects that they concern do not change
  * @param warnings problems that a user should solve although the cluster continues to run
  */
 public record Credentials(
@@ -34,7 +34,7 @@ public record Credentials(
         Optional<SecureSettingsChange> secureSettingsChange,
         List<CertificateStatus> certificates,
         boolean rotating,
-        List<Problem> flaws,
+        List<Problem> problems,
         List<Problem> warnings) {
 
     /** The name of the operator's own user in Elasticsearch. */

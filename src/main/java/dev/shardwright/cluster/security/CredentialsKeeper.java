@@ -40,7 +40,7 @@ public final class CredentialsKeeper {
      *     are being replaced
      * @param reload whether the operator may let running nodes reload changed secure settings
      */
-    public Credentials keep(
+    public Credentials reconcile(
             ElasticCluster cluster,
             Function<String, Optional<Secret>> stored,
             Function<String, Optional<Secret>> userSecrets,
@@ -54,11 +54,11 @@ public final class CredentialsKeeper {
         Function<String, Optional<Secret>> existing =
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
         CertificateKeeper.Kept certificates =
-                new CertificateKeeper(cluster, existing, userSecrets, checks, now).keep(loaded);
+                new CertificateKeeper(cluster, existing, userSecrets, checks, now).reconcile(loaded);
         SecureSettings secure = SecureSettings.merge(
                 cluster, existing.apply(Names.secureSettings(name)), userSecrets, repositories.keystore(), reload, now);
-        List<Problem> flaws = new ArrayList<>(certificates.flaws());
-        flaws.addAll(secure.flaws());
+        List<Problem> problems = new ArrayList<>(certificates.problems());
+        problems.addAll(secure.problems());
         List<Problem> warnings = new ArrayList<>(certificates.warnings());
         warnings.addAll(secure.warnings());
 
@@ -74,9 +74,9 @@ public final class CredentialsKeeper {
         try {
             secrets.add(users.fileRealm(elastic, operator, probe));
         } catch (InvalidCredentialsException e) {
-            flaws.add(new Problem(ConditionReason.InvalidSpec, e.getMessage()));
+            problems.add(new Problem(ConditionReason.InvalidSpec, e.getMessage()));
         }
-        flaws.addAll(taken(cluster, stored, secrets));
+        problems.addAll(taken(cluster, stored, secrets));
         return new Credentials(
                 List.copyOf(secrets),
                 SecretData.text(Optional.of(operator), "password").orElseThrow(),
@@ -86,7 +86,7 @@ public final class CredentialsKeeper {
                 secure.change(),
                 certificates.statuses(),
                 certificates.rotating(),
-                List.copyOf(flaws),
+                List.copyOf(problems),
                 List.copyOf(warnings));
     }
 

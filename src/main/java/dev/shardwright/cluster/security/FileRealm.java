@@ -90,16 +90,16 @@ public record FileRealm(String users, String usersRoles, String roles) {
 
     /** Users or roles are not valid in the file realm. The message names the user or role and contains no secret. */
     public static final class InvalidRealmException extends Exception {
-        private final String culprit;
+        private final String invalidName;
 
-        InvalidRealmException(String culprit, String message) {
+        InvalidRealmException(String invalidName, String message) {
             super(message);
-            this.culprit = culprit;
+            this.invalidName = invalidName;
         }
 
         /** The name of the user, the role, or the source of the document. */
-        public String culprit() {
-            return culprit;
+        public String invalidName() {
+            return invalidName;
         }
     }
 }

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  *
  * @param copy the desired content of the Secret that pods mount; empty if there was never a valid certificate
  * @param warning why the copy is older than the user's Secret
- * @param flaw why there is no copy
+ * @param problem why there is no copy
  */
-public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> flaw) {
+public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> problem) {
 
     /**
      * Updates or keeps the copy.
@@ -28,8 +28,8 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
     public static HttpCertificateCopy of(
             String source, Optional<Secret> supplied, StoredCertificate stored, CertificateChecks checks, Instant now) {
         StoredCertificate offered = StoredCertificate.of(source, supplied);
-        Optional<SuppliedCertificate.Flaw> offeredFlaw = flaw(offered, checks, now);
-        if (offeredFlaw.isEmpty()) {
+        Optional<SuppliedCertificate.Flaw> offeredProblem = problem(offered, checks, now);
+        if (offeredProblem.isEmpty()) {
             StoredCertificate copy =
                     new StoredCertificate(stored.name(), offered.certificate(), offered.key(), offered.trust());
             return new HttpCertificateCopy(Optional.of(copy), Optional.empty(), Optional.empty());
@@ -37,8 +37,8 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
         String what = "spec.http.tls.secretName: "
                 + (supplied.isEmpty()
                         ? "there is no Secret " + source + " in this namespace"
-                        : "Secret " + source + ": " + offeredFlaw.get().words() + encoding(offered));
-        boolean missing = isMissing(offeredFlaw.get());
+                        : "Secret " + source + ": " + offeredProblem.get().message() + encoding(offered));
+        boolean missing = isMissing(offeredProblem.get());
         if (!isGoodEnough(stored, checks, now)) {
             return new HttpCertificateCopy(
                     Optional.empty(),
@@ -47,7 +47,7 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
                             missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec,
                             what + ": provide a valid certificate there or remove the field")));
         }
-        ConditionReason reason = offeredFlaw.get() == SuppliedCertificate.Flaw.EXPIRED
+        ConditionReason reason = offeredProblem.get() == SuppliedCertificate.Flaw.EXPIRED
                 ? ConditionReason.HttpCertificateExpired
                 : missing ? ConditionReason.HttpCertificateMissing : ConditionReason.HttpCertificateBroken;
         return new HttpCertificateCopy(
@@ -61,7 +61,7 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
     }
 
     public Optional<String> message() {
-        return warning.or(() -> flaw).map(Problem::message);
+        return warning.or(() -> problem).map(Problem::message);
     }
 
     private static String encoding(StoredCertificate offered) {
@@ -72,20 +72,20 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
                 : "";
     }
 
-    private static boolean isMissing(SuppliedCertificate.Flaw flaw) {
-        return flaw == SuppliedCertificate.Flaw.CERTIFICATE_MISSING || flaw == SuppliedCertificate.Flaw.KEY_MISSING;
+    private static boolean isMissing(SuppliedCertificate.Flaw problem) {
+        return problem == SuppliedCertificate.Flaw.CERTIFICATE_MISSING || problem == SuppliedCertificate.Flaw.KEY_MISSING;
     }
 
     /** Nodes can also start with an expired certificate. */
     private static boolean isGoodEnough(StoredCertificate stored, CertificateChecks checks, Instant now) {
-        return flaw(stored, checks, now)
-                .filter(flaw -> flaw != SuppliedCertificate.Flaw.EXPIRED)
+        return problem(stored, checks, now)
+                .filter(problem -> problem != SuppliedCertificate.Flaw.EXPIRED)
                 .isEmpty();
     }
 
-    private static Optional<SuppliedCertificate.Flaw> flaw(
+    private static Optional<SuppliedCertificate.Flaw> problem(
             StoredCertificate certificate, CertificateChecks checks, Instant now) {
         return checks.supplied(certificate.certificate(), certificate.key(), certificate.trust())
-                .flaw(now);
+                .problem(now);
     }
 }

@@ -34,7 +34,7 @@ public final class KibanaLogins {
         Optional<Secret> own = secret.filter(s -> Ownership.by(kibana, s));
         Map<String, String> logins = new LinkedHashMap<>();
         for (String prefix : new String[] {"", PREVIOUS}) {
-            Optional<String> password = SecretData.text(own, prefix + PASSWORD).filter(KibanaLogins::isFit);
+            Optional<String> password = SecretData.text(own, prefix + PASSWORD).filter(KibanaLogins::isValid);
             SecretData.text(own, prefix + USERNAME)
                     .filter(KibanaNames.users(kibana.getMetadata().getName())::contains)
                     .ifPresent(user -> password.ifPresent(text -> logins.putIfAbsent(user, text)));
@@ -42,7 +42,7 @@ public final class KibanaLogins {
         return logins;
     }
 
-    private static boolean isFit(String password) {
-        return SecretText.flaw(password).isEmpty() && password.matches("[!-~]{1," + LONGEST + "}");
+    private static boolean isValid(String password) {
+        return SecretText.problem(password).isEmpty() && password.matches("[!-~]{1," + LONGEST + "}");
     }
 }

@@ -13,13 +13,13 @@ final class RealmNames {
      * not contain the name, because a user may have written a password to the wrong field of a Secret.
      */
     static void check(String name, String what) throws InvalidRealmException {
-        String complaint = complaint(name);
-        if (!complaint.isEmpty()) {
-            throw new InvalidRealmException(name, what + " " + complaint);
+        String problem = problem(name);
+        if (!problem.isEmpty()) {
+            throw new InvalidRealmException(name, what + " " + problem);
         }
     }
 
-    private static String complaint(String name) {
+    private static String problem(String name) {
         if (name.isBlank() || name.length() > LIMIT) {
             return "must have 1 to " + LIMIT + " characters";
         }

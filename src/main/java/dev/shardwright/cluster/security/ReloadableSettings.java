@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class ReloadableSettings {
     /** Since 8.13. */
-    private static final Pattern LATELY = Pattern.compile("cluster[.]remote[.][^.]+[.]credentials");
+    private static final Pattern REMOTE_CREDENTIALS = Pattern.compile("cluster[.]remote[.][^.]+[.]credentials");
 
     private ReloadableSettings() {}
 
@@ -30,6 +30,6 @@ final class ReloadableSettings {
         return keys.stream()
                 .filter(key -> !Objects.equals(before.get(key), after.get(key)))
                 .allMatch(key -> RepositoryTypes.isReloadable(key)
-                        || (late && LATELY.matcher(key).matches()));
+                        || (late && REMOTE_CREDENTIALS.matcher(key).matches()));
     }
 }

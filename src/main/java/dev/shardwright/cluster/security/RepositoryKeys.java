@@ -52,7 +52,7 @@ public final class RepositoryKeys {
                 Optional<Secret> secret =
                         secrets.apply(credentials.secretName()).filter(s -> !NamedSecrets.isMadeByOperator(s));
                 boolean usable = secret.filter(s -> RepositoryTypes.of(repository.getSpec())
-                                .flaw(NamedSecrets.text(s))
+                                .problem(NamedSecrets.text(s))
                                 .isEmpty())
                         .isPresent();
                 for (String key : credentials.keys()) {

@@ -32,20 +32,20 @@ enum RotationStep {
     }
 
     /** The next step: the first step of the phase whose condition is true. */
-    static RotationStep of(RotationContext situation) {
+    static RotationStep of(RotationContext context) {
         return Stream.of(values())
-                .filter(s -> s.phase == situation.authorities().phase() && s.when.test(situation))
+                .filter(s -> s.phase == context.authorities().phase() && s.when.test(context))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** The authorities after this step. Only {@link #Begin} creates new ones. */
-    Authorities take(RotationContext situation, String cluster) {
-        Authorities before = situation.authorities();
+    Authorities take(RotationContext context, String cluster) {
+        Authorities before = context.authorities();
         return switch (this) {
             case Begin ->
-                before.spreading(AuthorityPair.create(cluster, situation.now()), situation.trigger(), situation.now());
-            case SwitchLeaves -> before.switched(situation.now());
+                before.spreading(AuthorityPair.create(cluster, context.now()), context.trigger(), context.now());
+            case SwitchLeaves -> before.switched(context.now());
             case DropPrevious -> before.settled();
             case Rest, AwaitTrust, AwaitLeaves -> before;
         };

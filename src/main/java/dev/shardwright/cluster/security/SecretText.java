@@ -20,7 +20,7 @@ final class SecretText {
     private SecretText() {}
 
     /** What is wrong with a password; empty if it is as people type it. */
-    static Optional<String> flaw(String password) {
+    static Optional<String> problem(String password) {
         if (isEncodedTwice(password)) {
             return Optional.of("the password is encoded in base64 twice: `data` needs it once, `stringData` and kubectl"
                     + " create secret need it as it is");

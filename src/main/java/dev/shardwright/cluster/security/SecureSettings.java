@@ -35,7 +35,7 @@ record SecureSettings(
         OptionalInt generation,
         Optional<SecureSettingsChange> change,
         List<Problem> warnings,
-        List<Problem> flaws) {
+        List<Problem> problems) {
     private static final String FIELD = "spec.secureSettings: ";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*");
 
@@ -60,7 +60,7 @@ record SecureSettings(
         Map<String, String> merged = new TreeMap<>();
         Map<String, String> sources = new TreeMap<>();
         List<String> missing = new ArrayList<>();
-        List<Problem> flaws = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>();
         for (SecretRef ref : cluster.getSpec().secureSettings()) {
             Map<String, String> data =
                     userSecrets.apply(ref.secretName()).map(Secret::getData).orElse(Map.of());
@@ -74,13 +74,13 @@ record SecureSettings(
             new TreeMap<>(data).forEach((key, value) -> {
                 boolean accepted =
                         before.filter(entries -> entries.containsKey(key)).isPresent();
-                complaint(key, ref.secretName(), sources.put(key, ref.secretName()), accepted)
+                problem(key, ref.secretName(), sources.put(key, ref.secretName()), accepted)
                         .map(message -> new Problem(ConditionReason.InvalidSpec, FIELD + message))
-                        .ifPresent(flaws::add);
+                        .ifPresent(problems::add);
                 Optional<String> earlier = before.map(entries -> entries.get(key));
                 String corrected = corrected(value, earlier);
                 if (!earlier.equals(Optional.of(corrected)) && isEncodedTwice(corrected)) {
-                    flaws.add(new Problem(
+                    problems.add(new Problem(
                             ConditionReason.InvalidSpec,
                             FIELD + "the value of " + key + " in Secret " + ref.secretName()
                                     + " is encoded in base64 twice: encode it once"));
@@ -90,7 +90,7 @@ record SecureSettings(
         }
         ofRepositories.forEach(
                 (key, value) -> merged.putIfAbsent(key, corrected(value, before.map(entries -> entries.get(key)))));
-        boolean unchanged = !flaws.isEmpty() || !missing.isEmpty();
+        boolean unchanged = !problems.isEmpty() || !missing.isEmpty();
         List<Problem> warnings = new ArrayList<>();
         for (String message : missing) {
             if (stored.isPresent()) {
@@ -98,7 +98,7 @@ record SecureSettings(
                         ConditionReason.SecureSettingsMissing,
                         FIELD + message + " or remove the entry; until then nodes keep the entries that they have"));
             } else {
-                flaws.add(new Problem(ConditionReason.SecretMissing, FIELD + message + " or remove the entry"));
+                problems.add(new Problem(ConditionReason.SecretMissing, FIELD + message + " or remove the entry"));
             }
         }
         boolean none = stored.isEmpty() && merged.isEmpty();
@@ -117,7 +117,7 @@ record SecureSettings(
                 after.isPresent() ? OptionalInt.of(version.restart()) : OptionalInt.empty(),
                 version.change(),
                 List.copyOf(warnings),
-                List.copyOf(flaws));
+                List.copyOf(problems));
     }
 
     /**
@@ -169,7 +169,7 @@ record SecureSettings(
     }
 
     /** @param accepted whether the keystore has the entry already: no node is restarted to take it out */
-    private static Optional<String> complaint(String key, String source, String other, boolean accepted) {
+    private static Optional<String> problem(String key, String source, String other, boolean accepted) {
         if (other != null) {
             return Optional.of(
                     "the entry " + key + " is in Secret " + other + " and in Secret " + source + ": remove one");

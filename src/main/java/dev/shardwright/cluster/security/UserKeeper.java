@@ -212,9 +212,9 @@ final class UserKeeper {
         try {
             for (User user : users) {
                 Optional<String> current = currentHash(user, before);
-                Optional<String> flaw = SecretText.flaw(user.password());
-                if (flaw.isPresent() && current.isEmpty()) {
-                    throw new InvalidCredentialsException("spec.auth: Secret " + user.secret() + ": " + flaw.get());
+                Optional<String> problem = SecretText.problem(user.password());
+                if (problem.isPresent() && current.isEmpty()) {
+                    throw new InvalidCredentialsException("spec.auth: Secret " + user.secret() + ": " + problem.get());
                 }
                 hashed.add(new RealmUser(user.name(), current.isPresent() ? current.get() : hash(user), user.roles()));
             }
@@ -223,7 +223,7 @@ final class UserKeeper {
             return files(realm.users(), realm.usersRoles(), realm.roles());
         } catch (InvalidRealmException e) {
             String secret = users.stream()
-                    .filter(user -> user.mentions(e.culprit()))
+                    .filter(user -> user.mentions(e.invalidName()))
                     .reduce((first, last) -> last)
                     .map(user -> "Secret " + user.secret() + ": ")
                     .orElse("");

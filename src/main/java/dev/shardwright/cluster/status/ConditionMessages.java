@@ -39,20 +39,20 @@ final class ConditionMessages {
     }
 
     /** Why there are no current facts from Elasticsearch. */
-    static String of(Trouble trouble) {
-        String since = " since " + trouble.since().truncatedTo(ChronoUnit.SECONDS) + ": ";
-        return switch (trouble.problem()) {
+    static String of(Trouble pollFailure) {
+        String since = " since " + pollFailure.since().truncatedTo(ChronoUnit.SECONDS) + ": ";
+        return switch (pollFailure.problem()) {
             case NO_ENDPOINT -> "no node is running that the operator can connect to";
-            case UNREACHABLE -> "Elasticsearch cannot be reached" + since + trouble.message();
+            case UNREACHABLE -> "Elasticsearch cannot be reached" + since + pollFailure.message();
             case TIMED_OUT ->
-                "Elasticsearch does not answer in time (it hangs or is overloaded)" + since + trouble.message();
-            case TLS -> "the TLS connection to Elasticsearch fails" + since + trouble.message();
+                "Elasticsearch does not answer in time (it hangs or is overloaded)" + since + pollFailure.message();
+            case TLS -> "the TLS connection to Elasticsearch fails" + since + pollFailure.message();
             case UNAUTHORIZED, FORBIDDEN ->
-                "Elasticsearch does not accept the operator's user" + since + trouble.message();
-            case NO_MASTER -> "the nodes answer, but no master is elected" + since + trouble.message();
-            case BUSY -> "Elasticsearch is overloaded and rejects requests" + since + trouble.message();
+                "Elasticsearch does not accept the operator's user" + since + pollFailure.message();
+            case NO_MASTER -> "the nodes answer, but no master is elected" + since + pollFailure.message();
+            case BUSY -> "Elasticsearch is overloaded and rejects requests" + since + pollFailure.message();
             case UNAVAILABLE, SERVER_ERROR, UNEXPECTED, MALFORMED ->
-                "Elasticsearch returns an error or an unexpected answer" + since + trouble.message();
+                "Elasticsearch returns an error or an unexpected answer" + since + pollFailure.message();
         };
     }
 

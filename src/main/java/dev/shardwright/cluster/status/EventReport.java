@@ -29,7 +29,7 @@ public final class EventReport {
     /** Creates the events for the differences between two statuses. */
     public void write(
             ElasticCluster cluster, Optional<ElasticClusterStatus> before, ElasticClusterStatus after, Instant now) {
-        turned(before.map(ElasticClusterStatus::conditions).orElse(List.of()), after.conditions())
+        changedConditions(before.map(ElasticClusterStatus::conditions).orElse(List.of()), after.conditions())
                 .forEach(condition ->
                         events.write(cluster, type(condition), condition::getReason, condition.getMessage(), now));
         scaled(before.map(ElasticClusterStatus::autoscaling).orElse(List.of()), after.autoscaling())
@@ -52,21 +52,21 @@ public final class EventReport {
     }
 
     /** The conditions whose change needs an event. */
-    static List<Condition> turned(List<Condition> before, List<Condition> after) {
-        List<Condition> news = new ArrayList<>();
+    static List<Condition> changedConditions(List<Condition> before, List<Condition> after) {
+        List<Condition> changed = new ArrayList<>();
         for (Condition condition : after) {
             Optional<Condition> earlier = Conditions.find(before, condition.getType());
             boolean same = earlier.filter(e -> e.getStatus().equals(condition.getStatus())
                             && e.getReason().equals(condition.getReason()))
                     .isPresent();
-            if (!same && isNews(condition, earlier)) {
-                news.add(condition);
+            if (!same && needsEvent(condition, earlier)) {
+                changed.add(condition);
             }
         }
-        return news;
+        return changed;
     }
 
-    private static boolean isNews(Condition condition, Optional<Condition> earlier) {
+    private static boolean needsEvent(Condition condition, Optional<Condition> earlier) {
         return switch (ConditionType.valueOf(condition.getType())) {
             case Ready ->
                 condition.getStatus().equals("True")

@@ -28,16 +28,16 @@ final class ReadyCondition {
         if (report.hibernates()) {
             return condition(
                     report,
-                    report.isAsleep() ? ConditionReason.Hibernated : ConditionReason.Hibernating,
-                    "spec.hibernate is true: the nodes " + (report.isAsleep() ? "are" : "are being")
+                    report.isHibernated() ? ConditionReason.Hibernated : ConditionReason.Hibernating,
+                    "spec.hibernate is true: the nodes " + (report.isHibernated() ? "are" : "are being")
                             + " stopped, and their volumes are kept");
         }
         if (facts.isEmpty()) {
-            Optional<Trouble> trouble = report.seen().elasticsearch().trouble();
+            Optional<Trouble> pollFailure = report.seen().elasticsearch().pollFailure();
             return condition(
                     report,
-                    trouble.map(ReadyCondition::reason).orElse(ConditionReason.WaitingForElasticsearch),
-                    trouble.map(ConditionMessages::of).orElse("the operator has no answer from Elasticsearch yet")
+                    pollFailure.map(ReadyCondition::reason).orElse(ConditionReason.WaitingForElasticsearch),
+                    pollFailure.map(ConditionMessages::of).orElse("the operator has no answer from Elasticsearch yet")
                             + ConditionMessages.missing(report));
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
@@ -64,8 +64,8 @@ final class ReadyCondition {
                 : "; nodes not in the cluster: " + ConditionMessages.of(report.missing());
     }
 
-    private static ConditionReason reason(Trouble trouble) {
-        return switch (trouble.problem()) {
+    private static ConditionReason reason(Trouble pollFailure) {
+        return switch (pollFailure.problem()) {
             case NO_ENDPOINT, UNREACHABLE -> ConditionReason.Unreachable;
             case TIMED_OUT -> ConditionReason.TimedOut;
             case NO_MASTER -> ConditionReason.NoMaster;

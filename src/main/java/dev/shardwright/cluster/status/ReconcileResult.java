@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param cluster the cluster with the sizes that it must have now
  * @param sizes the sizes of autoscaled pools from now on
- * @param interest how often Elasticsearch is polled from now on: {@code STEADY} only when a poll has shown that nothing
+ * @param pollMode how often Elasticsearch is polled from now on: {@code STEADY} only when a poll has shown that nothing
  *     of a change is left in it
  * @param capacity whether the disks are large enough; empty if it is not known
  */
@@ -39,7 +39,7 @@ public record ReconcileResult(
         List<AutoscalingStatus> sizes,
         Credentials credentials,
         List<ApplyFailure> failures,
-        Interest interest,
+        Interest pollMode,
         Optional<CapacityRisk> capacity,
         Instant now) {
     /**
@@ -64,23 +64,23 @@ public record ReconcileResult(
     }
 
     /** The times at which there is more to do or to report although nothing changes; also past ones. */
-    public Stream<Instant> turns() {
-        return Stream.concat(plan.turns(seen), StalledCondition.turns(this));
+    public Stream<Instant> deadlines() {
+        return Stream.concat(plan.deadlines(seen), StalledCondition.deadlines(this));
     }
 
     /** Whether a condition was True before this reconcile. */
-    boolean was(ConditionType type) {
+    boolean wasTrue(ConditionType type) {
         return Conditions.isTrue(cluster, type.name());
     }
 
     /** Facts that are recent enough to be reported as the current state. */
     Optional<ElasticsearchFacts.Known> facts() {
-        return isBlip() ? seen.elasticsearch().known() : seen.elasticsearch().fresh(now, BootstrapView.FRESH);
+        return isShortOutage() ? seen.elasticsearch().known() : seen.elasticsearch().fresh(now, BootstrapView.FRESH);
     }
 
     /** Whether Elasticsearch stopped answering only a moment ago. The last state is then still reported. */
-    public boolean isBlip() {
-        return seen.elasticsearch().isBlip(now, Planner.PATIENCE);
+    public boolean isShortOutage() {
+        return seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD);
     }
 
     /** The nodes in the spec that are not members of the cluster. */
@@ -105,11 +105,11 @@ public record ReconcileResult(
 
     /** Whether the cluster is hibernated or will be: its nodes are missing because the user requested it. */
     boolean hibernates() {
-        return plan.isAsleep();
+        return plan.isHibernated();
     }
 
     /** Whether a cluster that must hibernate has no pods left. */
-    boolean isAsleep() {
+    boolean isHibernated() {
         return hibernates() && seen.pods().isEmpty();
     }
 

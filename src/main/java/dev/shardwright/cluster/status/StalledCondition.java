@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Stalled: there is a problem that waiting does not solve, and a user must do something. */
 final class StalledCondition {
     /** Before that, the scheduler or an autoscaler of Kubernetes nodes may still find a place. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
     /** If kept volumes do not lead to an elected master within this time, waiting does not help. */
     private static final Duration INSPECTION = Duration.ofMinutes(5);
@@ -84,25 +84,25 @@ final class StalledCondition {
         if (!failing.isEmpty()) {
             return condition(report, ConditionReason.NodesFailing, ConditionMessages.of(failing));
         }
-        List<NodePlan> homeless = report.missing().stream()
+        List<NodePlan> unschedulable = report.missing().stream()
                 .filter(n -> isUnschedulable(report, n))
                 .toList();
-        if (!homeless.isEmpty()) {
-            return condition(report, ConditionReason.NodesUnschedulable, ConditionMessages.of(homeless));
+        if (!unschedulable.isEmpty()) {
+            return condition(report, ConditionReason.NodesUnschedulable, ConditionMessages.of(unschedulable));
         }
         return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.message()))
                 .orElseGet(() -> condition(report, ConditionReason.NoActionNeeded, "no action needed"));
     }
 
     /** The times at which the current state becomes a problem for a user if it does not change; also past ones. */
-    static Stream<Instant> turns(ReconcileResult report) {
+    static Stream<Instant> deadlines(ReconcileResult report) {
         Stream<Instant> inspection = report.plan().bootstrap().reason() == ConditionReason.InspectingVolumes
                 ? created(report.cluster()).map(at -> at.plus(INSPECTION)).stream()
                 : Stream.empty();
         Stream<Instant> unscheduled = report.missing().stream()
                 .filter(n -> n.state() == NodeCondition.State.Scheduling)
                 .flatMap(n -> report.seen().pod(n.node()).stream())
-                .flatMap(pod -> created(pod).map(at -> at.plus(PATIENCE)).stream());
+                .flatMap(pod -> created(pod).map(at -> at.plus(GRACE_PERIOD)).stream());
         return Stream.concat(inspection, unscheduled);
     }
 
@@ -122,7 +122,7 @@ final class StalledCondition {
         return node.state() == NodeCondition.State.Scheduling
                 && report.seen()
                         .pod(node.node())
-                        .filter(p -> createdBefore(p, report.now().minus(PATIENCE)))
+                        .filter(p -> createdBefore(p, report.now().minus(GRACE_PERIOD)))
                         .isPresent();
     }
 

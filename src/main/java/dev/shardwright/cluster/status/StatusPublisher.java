@@ -24,9 +24,9 @@ public final class StatusPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(StatusPublisher.class);
 
     /** The time until a status that could not be written is tried again; then less and less often. */
-    private static final Duration AGAIN = Duration.ofSeconds(5);
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
 
-    private static final Duration SELDOM = Duration.ofSeconds(60);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(60);
     private static final int MOST_DOUBLINGS = 4;
 
     private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
@@ -91,7 +91,7 @@ public final class StatusPublisher {
             // If the resource was deleted or changed in the meantime, this is no error: the reconcile of the new
             // version reports its own result.
             if (ApiErrors.isOutdated(e)) {
-                return Optional.of(AGAIN);
+                return Optional.of(FIRST_RETRY_DELAY);
             }
             LOG.warn("status of {} could not be written: {}", id, e.getMessage());
             return Optional.of(pause(refusals.merge(id, 1, Integer::sum)));
@@ -100,7 +100,7 @@ public final class StatusPublisher {
 
     /** The pause after this number of failures in a row. */
     static Duration pause(int refusals) {
-        Duration doubled = AGAIN.multipliedBy(1L << Math.min(refusals - 1, MOST_DOUBLINGS));
-        return doubled.compareTo(SELDOM) < 0 ? doubled : SELDOM;
+        Duration doubled = FIRST_RETRY_DELAY.multipliedBy(1L << Math.min(refusals - 1, MOST_DOUBLINGS));
+        return doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
     }
 }

@@ -72,15 +72,15 @@ public final class StatusReport {
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */
     private static List<NodePlanStatus> plan(ReconcileResult report, Optional<ElasticClusterStatus> before) {
-        boolean reading = report.seen().elasticsearch().trouble().isEmpty();
-        Map<String, NodePlanStatus> told = before.stream()
+        boolean reading = report.seen().elasticsearch().pollFailure().isEmpty();
+        Map<String, NodePlanStatus> reported = before.stream()
                 .flatMap(status -> status.plan().stream())
                 .filter(entry -> entry.blockedBy() != null)
                 .collect(toMap(NodePlanStatus::node, entry -> entry, (one, other) -> one));
         return report.plan().nodes().stream()
                 .map(node -> {
-                    boolean passing = reading && node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown));
-                    return Optional.ofNullable(passing ? told.get(node.node()) : null)
+                    boolean temporary = reading && node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown));
+                    return Optional.ofNullable(temporary ? reported.get(node.node()) : null)
                             .filter(entry -> entry.intent() == node.intent()
                                     && entry.state().equals(node.state().name()))
                             .orElseGet(node::toStatus);
@@ -100,8 +100,8 @@ public final class StatusReport {
                     warnings.stream().map(Problem::message).collect(joining("; "))));
         }
         UpgradeRule.requested(report.cluster(), report.seen())
-                .map(verdict ->
-                        ClusterConditions.of(report, ConditionType.Upgradeable, verdict.reason(), verdict.message()))
+                .map(result ->
+                        ClusterConditions.of(report, ConditionType.Upgradeable, result.reason(), result.message()))
                 .map(condition -> keptWhileReading(report, condition, earlier -> earlier.getMessage()
                         .contains(report.cluster().getSpec().update().check())))
                 .ifPresent(conditions::add);
@@ -164,7 +164,7 @@ public final class StatusReport {
                     ConditionReason.Paused,
                     "spec.paused is true: the operator changes nothing until it is false");
         }
-        if (report.isAsleep()) {
+        if (report.isHibernated()) {
             return reconciling(
                     report, ConditionReason.Hibernated, "spec.hibernate is true: no node runs until it is false");
         }
@@ -172,7 +172,7 @@ public final class StatusReport {
                 .filter(n -> n.intent() != NodePlanStatus.Intent.Keep || n.state() != NodeCondition.State.Member)
                 .toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
-            return report.interest() == Interest.STEADY || !report.was(ConditionType.Reconciling)
+            return report.pollMode() == Interest.STEADY || !report.wasTrue(ConditionType.Reconciling)
                     ? reconciling(report, ConditionReason.Done, "the cluster matches the spec")
                     : reconciling(
                             report,
@@ -182,7 +182,7 @@ public final class StatusReport {
         }
         String steps = Stream.concat(
                         report.failures().stream().map(ApplyFailure::message),
-                        report.seen().elasticsearch().stepTrouble().stream().map(StepTrouble::message))
+                        report.seen().elasticsearch().stepFailure().stream().map(StepTrouble::message))
                 .findFirst()
                 .map(m -> "retrying: " + m + (changing.isEmpty() ? "" : "; "))
                 .orElse("");
@@ -207,7 +207,7 @@ public final class StatusReport {
             return Optional.of(report.failures().getFirst().message());
         }
         if (report.hibernates()) {
-            return report.isAsleep() ? Optional.empty() : Optional.of("the pods are being stopped");
+            return report.isHibernated() ? Optional.empty() : Optional.of("the pods are being stopped");
         }
         if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             return Optional.of(report.plan().bootstrap().message() + ConditionMessages.missing(report));
@@ -216,7 +216,7 @@ public final class StatusReport {
             return Optional.of("nodes: " + ConditionMessages.of(report.missing()));
         }
         if (report.facts().isEmpty()) {
-            return report.seen().elasticsearch().trouble().map(ConditionMessages::of);
+            return report.seen().elasticsearch().pollFailure().map(ConditionMessages::of);
         }
         return plan.stream()
                 .filter(n -> n.blockedBy() != null)

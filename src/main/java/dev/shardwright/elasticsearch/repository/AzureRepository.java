@@ -57,7 +57,7 @@ final class AzureRepository implements RepositoryType {
     }
 
     @Override
-    public Optional<String> flaw(Map<String, String> secret) {
+    public Optional<String> problem(Map<String, String> secret) {
         boolean isComplete = ClientCredentials.isSet(secret, "account")
                 && (ClientCredentials.isSet(secret, "key") || ClientCredentials.isSet(secret, "sas_token"));
         return isComplete && secret.containsKey("key") != secret.containsKey("sas_token")

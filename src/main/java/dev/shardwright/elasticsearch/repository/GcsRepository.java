@@ -77,7 +77,7 @@ final class GcsRepository implements RepositoryType {
     }
 
     @Override
-    public Optional<String> flaw(Map<String, String> secret) {
+    public Optional<String> problem(Map<String, String> secret) {
         if (!secret.containsKey(KEY)) {
             return Optional.of("needs the key credentials_file: the JSON key of a service account");
         }

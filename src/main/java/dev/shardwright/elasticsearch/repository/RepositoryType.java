@@ -41,7 +41,7 @@ public interface RepositoryType {
      * Why nodes cannot use the data of a Secret with credentials; empty if they can. Nodes with invalid credentials in their
      * keystore do not start, so such data never gets there.
      */
-    default Optional<String> flaw(Map<String, String> secret) {
+    default Optional<String> problem(Map<String, String> secret) {
         return Optional.empty();
     }
 }

@@ -85,7 +85,7 @@ final class S3Repository implements RepositoryType {
     }
 
     @Override
-    public Optional<String> flaw(Map<String, String> secret) {
+    public Optional<String> problem(Map<String, String> secret) {
         return ClientCredentials.isSet(secret, "access_key") && ClientCredentials.isSet(secret, "secret_key")
                 ? Optional.empty()
                 : Optional.of("needs the keys access_key and secret_key, both with a value");

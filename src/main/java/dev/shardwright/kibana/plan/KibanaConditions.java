@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param rollout its pods
  * @param isComplete whether all of them have the current configuration
- * @param silence why the cluster does not answer, if it does not
+ * @param noAnswer why the cluster does not answer, if it does not
  * @param findings what prevents a change, the most important first
  * @param address where it can be opened
  */
@@ -25,7 +25,7 @@ public record KibanaConditions(
         Kibana kibana,
         Rollout rollout,
         boolean isComplete,
-        Optional<Finding> silence,
+        Optional<Finding> noAnswer,
         List<Finding> findings,
         String address,
         Instant now) {
@@ -43,7 +43,7 @@ public record KibanaConditions(
         if (rollout.ready() >= replicas) {
             return of(ConditionType.Ready, "True", KibanaReason.Available, "open " + address);
         }
-        Finding why = Stream.of(rollout.problem(), silence, findings.stream().findFirst())
+        Finding why = Stream.of(rollout.problem(), noAnswer, findings.stream().findFirst())
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElse(new Finding(

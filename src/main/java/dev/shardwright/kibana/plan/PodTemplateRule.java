@@ -18,8 +18,8 @@ public final class PodTemplateRule {
     private PodTemplateRule() {}
 
     /** The first problem. */
-    public static Optional<Finding> flaw(Map<String, Object> podTemplate) {
-        Optional<String> malformed = TemplateOverlay.flaw(podTemplate);
+    public static Optional<Finding> problem(Map<String, Object> podTemplate) {
+        Optional<String> malformed = TemplateOverlay.problem(podTemplate);
         if (malformed.isPresent()) {
             return Optional.of(new Finding(KibanaReason.InvalidPodTemplate, FIELD + malformed.get()));
         }
@@ -40,6 +40,6 @@ public final class PodTemplateRule {
                 .flatMap(container -> Stream.ofNullable(container.getEnv()).flatMap(List::stream))
                 .map(EnvVar::getName)
                 .toList();
-        return SettingsRule.flawOfVariables("spec.podTemplate", variables);
+        return SettingsRule.problemOfVariables("spec.podTemplate", variables);
     }
 }

@@ -73,7 +73,7 @@ public final class SettingsRule {
      * @param names their names with dots
      * @param version the version of Kibana; empty if it is not known yet
      */
-    public static Optional<Finding> flaw(String field, Collection<String> names, Optional<ElasticVersion> version) {
+    public static Optional<Finding> problem(String field, Collection<String> names, Optional<ElasticVersion> version) {
         return names.stream()
                 .sorted()
                 .flatMap(name -> why(name, version).stream())
@@ -82,7 +82,7 @@ public final class SettingsRule {
     }
 
     /** The same for environment variables: the official image takes SERVER_PORT for server.port. */
-    public static Optional<Finding> flawOfVariables(String field, Collection<String> variables) {
+    public static Optional<Finding> problemOfVariables(String field, Collection<String> variables) {
         return OWNED.entrySet().stream()
                 .filter(setting -> variables.contains(variable(setting.getKey())))
                 .findFirst()

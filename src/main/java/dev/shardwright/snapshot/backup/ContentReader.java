@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 final class ContentReader {
     /** Nodes need up to two minutes to load the role that allows the operator to count. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(3);
 
     /** An index can have these while the cluster answers for others, for example because of a corrupt shard. */
     private static final Set<Problem> OF_ONE_INDEX = EnumSet.of(
@@ -66,7 +66,7 @@ final class ContentReader {
     /** @param skipped the result if the index is skipped, from the reason */
     private <T> T ask(Function<DataApi, Reply<T>> request, Function<String, T> skipped) {
         return run.retry(() -> {
-            boolean isLate = failingSince != null && !run.now().isBefore(failingSince.plus(PATIENCE));
+            boolean isLate = failingSince != null && !run.now().isBefore(failingSince.plus(GRACE_PERIOD));
             try {
                 T answer = cluster.ask(isLate ? api -> skipping(request.apply(api), skipped) : request);
                 failingSince = isLate ? failingSince : null;

@@ -24,8 +24,8 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     private final KubernetesClient client;
     private final ClusterDirectory clusters;
     private final Cache<SnapshotRepository> repositories;
-    private final RepositoryClusters sites;
-    private final StartupGracePeriod beginning;
+    private final RepositoryClusters repositoryClusters;
+    private final StartupGracePeriod gracePeriod;
 
     /** @param changed called with each Snapshot whose Secrets have changed */
     KubernetesReferences(
@@ -37,8 +37,8 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
         this.client = client;
         this.clusters = clusters;
         this.repositories = repositories;
-        this.sites = new RepositoryClusters(client, clusters, changed);
-        this.beginning = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
+        this.repositoryClusters = new RepositoryClusters(client, clusters, changed);
+        this.gracePeriod = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
     }
 
     @Override
@@ -50,17 +50,17 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public ClusterResolver.Lookup cluster(Snapshot snapshot) {
-        return sites.of(ResourceID.fromResource(snapshot), repository(snapshot));
+        return repositoryClusters.of(ResourceID.fromResource(snapshot), repository(snapshot));
     }
 
     @Override
     public boolean mayNotKnowCluster(Snapshot snapshot) {
-        return beginning.mayNotKnow(cluster(snapshot));
+        return gracePeriod.mayNotKnow(cluster(snapshot));
     }
 
     @Override
     public boolean isClusterUnseen(Snapshot snapshot) {
-        return beginning.isOnlyUnseen(
+        return gracePeriod.isOnlyUnseen(
                 cluster(snapshot),
                 snapshot.getMetadata().getNamespace(),
                 repository(snapshot).map(r -> r.getSpec().clusterRef()).orElse(null));
@@ -87,11 +87,11 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public void forget(ResourceID snapshot) {
-        sites.forget(snapshot);
+        repositoryClusters.forget(snapshot);
     }
 
     @Override
     public void close() {
-        sites.close();
+        repositoryClusters.close();
     }
 }

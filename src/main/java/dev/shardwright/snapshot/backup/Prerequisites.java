@@ -16,7 +16,7 @@ record Prerequisites(Snapshot snapshot, References references) {
      * After this time, the snapshot starts although nodes are restarted or removed: an old backup is worse than a slow
      * snapshot.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(15);
 
     SnapshotRepository repository() {
         String name = snapshot.getSpec().repositoryRef().name();
@@ -38,7 +38,7 @@ record Prerequisites(Snapshot snapshot, References references) {
                     "SnapshotRepository " + repository.getMetadata().getName()
                             + " is read-only: use one that is not read-only");
         }
-        Readiness.objection(repository).ifPresent(why -> {
+        Readiness.blocker(repository).ifPresent(why -> {
             throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
         });
     }
@@ -48,7 +48,7 @@ record Prerequisites(Snapshot snapshot, References references) {
         Instant created = Timestamps.created(snapshot);
         references
                 .changing(snapshot)
-                .filter(why -> now.isBefore(created.plus(PATIENCE)))
+                .filter(why -> now.isBefore(created.plus(MAX_WAIT)))
                 .ifPresent(why -> {
                     throw new WaitingException(SnapshotReason.ClusterChanging, why);
                 });

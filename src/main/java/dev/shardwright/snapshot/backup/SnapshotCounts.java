@@ -41,8 +41,8 @@ final class SnapshotCounts {
         for (IndexDetails index : selection.indices()) {
             IndexCount count =
                     switch (counted.getOrDefault(index.name(), Counted.CLOSED)) {
-                        case Counted.Of(var tally) ->
-                            IndexCount.before(index.shards(), tally).remembering(samples.get(index.name()));
+                        case Counted.Of(var documentCount) ->
+                            IndexCount.before(index.shards(), documentCount).remembering(samples.get(index.name()));
                         case Counted.Not(var why) -> IndexCount.uncounted(index.shards(), why);
                     };
             indices.put(index.name(), count.from(origins.get(index.name())));
@@ -106,7 +106,7 @@ final class SnapshotCounts {
                         name,
                         switch (counted.get(name)) {
                             case null -> count;
-                            case Counted.Of(var tally) -> count.after(tally);
+                            case Counted.Of(var documentCount) -> count.after(documentCount);
                             case Counted.Not(var why) -> count.without("after the snapshot: " + why);
                         }));
         info.failures()

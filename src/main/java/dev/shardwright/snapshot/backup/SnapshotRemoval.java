@@ -47,7 +47,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
                 .map(Registration::name)
                 .orElse(snapshot.getSpec().repositoryRef().name());
         if (rule == DeletionRule.Keep) {
-            sayWhyItStays(snapshot, repository);
+            reportWhyKept(snapshot, repository);
             return;
         }
         new LastChange(run, () -> references.isClusterUnseen(snapshot), () -> references.cluster(snapshot))
@@ -75,7 +75,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     }
 
     /** Writes an event if the spec says Delete, but no user wrote that. */
-    private void sayWhyItStays(Snapshot snapshot, String repository) {
+    private void reportWhyKept(Snapshot snapshot, String repository) {
         SnapshotStatus status = snapshot.getStatus();
         if (snapshot.getSpec().deletionPolicy() == SnapshotDeletion.Delete
                 && DeletionRule.isOfEarlierVersion(snapshot)

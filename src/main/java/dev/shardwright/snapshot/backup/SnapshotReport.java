@@ -41,7 +41,7 @@ final class SnapshotReport {
     }
 
     /** The snapshot is about to start. */
-    SnapshotStatus setOut(Counts counts, String countsConfigMap) {
+    SnapshotStatus aboutToStart(Counts counts, String countsConfigMap) {
         SnapshotStatus begun = SnapshotStatus.none().toBuilder()
                 .snapshot(counts.snapshot())
                 .startedAt(Timestamps.text(now))
@@ -73,7 +73,7 @@ final class SnapshotReport {
                 .percent(percent)
                 .shards(shards.orElse(before.shards()))
                 .bytes(bytes.orElse(before.bytes()))
-                .eta(elapsed.flatMap(e -> Pace.left(e, percent)).orElse(null))
+                .eta(elapsed.flatMap(e -> Pace.timeLeft(e, percent)).orElse(null))
                 .duration(null)
                 .version(info.version().orElse(null))
                 .failures(null)
@@ -180,7 +180,7 @@ final class SnapshotReport {
                 .indices(info.indices().size())
                 .documents(counts == null ? before.documents() : Long.valueOf(counts.documents()))
                 .duration(info.start()
-                        .flatMap(start -> info.end().map(end -> Pace.words(Duration.between(start, end))))
+                        .flatMap(start -> info.end().map(end -> Pace.format(Duration.between(start, end))))
                         .orElse(null))
                 .version(info.version().orElse(null))
                 .failures(info.failures().stream()

@@ -96,7 +96,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                             + " Snapshots with fewer indices each");
         }
         store(file);
-        run.write(report().setOut(counts, file.getMetadata().getName()));
+        run.write(report().aboutToStart(counts, file.getMetadata().getName()));
     }
 
     /**
@@ -111,8 +111,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                         SnapshotReason.Preparing,
                         "the ConfigMap with the list of indices is missing: it is created again"));
         String repository = repository();
-        Verdict<Done> verdict = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
-        if (verdict instanceof Verdict.Refused<Done>(var why)) {
+        Verdict<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
+        if (outcome instanceof Verdict.Refused<Done>(var why)) {
             if (why.type().equals("index_not_found_exception")) {
                 throw startOver(SnapshotReason.IndexDeleted, ErrorText.of(why));
             }
@@ -132,7 +132,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             } else {
                 run.progress(running);
             }
-            run.sleep(Pace.poll(status().startedAt(), run.now()));
+            run.sleep(Pace.pollInterval(status().startedAt(), run.now()));
             info = find().orElseThrow();
         }
         return info;
@@ -175,7 +175,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     /** The snapshot in the repository; empty if it has not started. */
     private Optional<SnapshotInfo> find() {
-        Optional<SnapshotInfo> info = look();
+        Optional<SnapshotInfo> info = readSnapshot();
         if (info.isPresent() || status().uuid() == null) {
             return info;
         }
@@ -187,14 +187,14 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         for (Instant again = run.now().plus(PAUSE); run.now().isBefore(again); ) {
             run.sleep(Duration.between(run.now(), again));
         }
-        return Optional.of(look().orElseThrow(() -> new FailedException(
+        return Optional.of(readSnapshot().orElseThrow(() -> new FailedException(
                 SnapshotReason.SnapshotMissing, "snapshot " + name + " no longer exists in the repository")));
     }
 
-    private Optional<SnapshotInfo> look() {
+    private Optional<SnapshotInfo> readSnapshot() {
         String repository = repository();
-        Verdict<Optional<SnapshotInfo>> verdict = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
-        return switch (verdict) {
+        Verdict<Optional<SnapshotInfo>> outcome = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
+        return switch (outcome) {
             case Verdict.Refused<Optional<SnapshotInfo>>(var why) ->
                 throw new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
             case Verdict.Granted<Optional<SnapshotInfo>>(var info) -> {
@@ -213,7 +213,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private Optional<SnapshotProgress> progress() {
         String repository = repository();
         return cluster.ask(api -> Reply.answer(
-                api.progress(repository, status().snapshot()).asOptional().flatMap(verdict -> switch (verdict) {
+                api.progress(repository, status().snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
                     case Verdict.Granted<Optional<SnapshotProgress>>(var progress) -> progress;
                     case Verdict.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
                 })));

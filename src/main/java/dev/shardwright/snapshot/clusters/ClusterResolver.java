@@ -41,7 +41,7 @@ public final class ClusterResolver {
         }
 
         /** Requests can be sent to the cluster. */
-        record Found(ClusterEndpoint site) implements Lookup {}
+        record Found(ClusterEndpoint endpoint) implements Lookup {}
 
         /**
          * No requests can be sent to the cluster now.

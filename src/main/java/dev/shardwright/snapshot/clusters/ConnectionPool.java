@@ -43,15 +43,15 @@ public final class ConnectionPool implements AutoCloseable {
      *
      * @throws CancellationException if the pool is closed, because the operator is stopping
      */
-    public synchronized DataApi to(ClusterEndpoint site) {
+    public synchronized DataApi to(ClusterEndpoint endpoint) {
         if (closed) {
             throw new CancellationException("the operator is stopping");
         }
         Instant now = clock.instant();
         closeIdle(now);
-        Entry entry = entries.get(site);
-        DataApi.Connection connection = entry == null ? factory.apply(site.target()) : entry.connection();
-        entries.put(site, new Entry(connection, now));
+        Entry entry = entries.get(endpoint);
+        DataApi.Connection connection = entry == null ? factory.apply(endpoint.target()) : entry.connection();
+        entries.put(endpoint, new Entry(connection, now));
         return connection;
     }
 

@@ -29,10 +29,10 @@ record OperatorIdentityRule(List<Use> uses) {
     static OperatorIdentityRule of(String lines) {
         return new OperatorIdentityRule(lines.lines()
                 .map(line -> line.strip().split("\\s+"))
-                .filter(words -> words.length == 2 || words.length == 3)
-                .flatMap(words -> CredentialsRule.origin(words[1])
+                .filter(description -> description.length == 2 || description.length == 3)
+                .flatMap(description -> CredentialsRule.origin(description[1])
                         .map(origin -> new Use(
-                                words[0], origin, words.length == 3 ? Optional.of(words[2]) : Optional.empty())))
+                                description[0], origin, description.length == 3 ? Optional.of(description[2]) : Optional.empty())))
                 .toList());
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Finds the clusters of repositories for resources of one kind, and watches the Secrets that are needed for them. */
 public final class RepositoryClusters implements AutoCloseable {
-    private final ClusterResolver sites;
+    private final ClusterResolver resolver;
     private final NamedSecrets secrets;
 
     /**
@@ -21,25 +21,25 @@ public final class RepositoryClusters implements AutoCloseable {
      * @param changed called with each resource whose Secrets have changed
      */
     public RepositoryClusters(KubernetesClient client, ClusterDirectory clusters, Consumer<ResourceID> changed) {
-        this.sites = new ClusterResolver(clusters);
+        this.resolver = new ClusterResolver(clusters);
         this.secrets = new NamedSecrets(client, changed);
     }
 
     /** The cluster of a repository, for a resource in the same namespace. */
-    public ClusterResolver.Lookup of(ResourceID who, Optional<SnapshotRepository> repository) {
+    public ClusterResolver.Lookup of(ResourceID id, Optional<SnapshotRepository> repository) {
         return repository
-                .map(r -> of(who, r.getSpec()))
+                .map(r -> of(id, r.getSpec()))
                 .orElseGet(() -> new ClusterResolver.Lookup.Missing(
                         SnapshotReason.RepositoryMissing, "its SnapshotRepository does not exist"));
     }
 
-    public ClusterResolver.Lookup of(ResourceID who, HasCluster cluster) {
-        return sites.find(who.getNamespace().orElseThrow(), cluster, secrets.of(who, ClusterResolver.secrets(cluster)));
+    public ClusterResolver.Lookup of(ResourceID id, HasCluster cluster) {
+        return resolver.find(id.getNamespace().orElseThrow(), cluster, secrets.of(id, ClusterResolver.secrets(cluster)));
     }
 
     /** Stops watching the Secrets of a resource. */
-    public void forget(ResourceID who) {
-        secrets.forget(who);
+    public void forget(ResourceID id) {
+        secrets.forget(id);
     }
 
     @Override

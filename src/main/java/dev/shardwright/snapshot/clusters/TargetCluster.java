@@ -23,17 +23,17 @@ public final class TargetCluster {
 
     /** The answer to a request. If there is none, the workflow must wait. */
     public <T> T ask(Function<DataApi, Reply<T>> request) {
-        return clusters.call(site().name(), check, () -> answer(request));
+        return clusters.call(endpoint().name(), check, () -> answer(request));
     }
 
     /** The cluster may have been deleted, or may have another address, since the request started to wait. */
     private <T> T answer(Function<DataApi, Reply<T>> request) {
-        ClusterEndpoint site = site();
-        return switch (request.apply(clusters.connection(site))) {
+        ClusterEndpoint endpoint = endpoint();
+        return switch (request.apply(clusters.connection(endpoint))) {
             case Reply.Answer<T>(var value) -> value;
             case Reply.Failure<T>(var problem, var message) ->
                 throw new WaitingException(
-                        reason(problem), ErrorText.silence(new ClusterResolver.Lookup.Found(site), message));
+                        reason(problem), ErrorText.noAnswer(new ClusterResolver.Lookup.Found(endpoint), message));
         };
     }
 
@@ -58,10 +58,10 @@ public final class TargetCluster {
     }
 
     /** The address of the cluster. If it is not known, the workflow must wait. */
-    public ClusterEndpoint site() {
+    public ClusterEndpoint endpoint() {
         check.run();
         return switch (lookup.get()) {
-            case ClusterResolver.Lookup.Found(var site) -> site;
+            case ClusterResolver.Lookup.Found(var endpoint) -> endpoint;
             case ClusterResolver.Lookup.Missing(var reason, var message) -> throw new WaitingException(reason, message);
         };
     }

@@ -31,8 +31,8 @@ public final class TargetClusters {
         return new TargetCluster(this, lookup, check);
     }
 
-    DataApi connection(ClusterEndpoint site) {
-        return connections.apply(site);
+    DataApi connection(ClusterEndpoint endpoint) {
+        return connections.apply(endpoint);
     }
 
     /** Sends a request to the cluster of this name when fewer than four others are in progress. */

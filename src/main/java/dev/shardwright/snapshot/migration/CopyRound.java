@@ -43,7 +43,7 @@ record CopyRound(Migration migration, References references) {
     void requireRepositories() {
         for (SnapshotRepository repository :
                 List.of(children().source(), children().target())) {
-            Readiness.objection(child(repository)).ifPresent(why -> {
+            Readiness.blocker(child(repository)).ifPresent(why -> {
                 throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
             });
         }

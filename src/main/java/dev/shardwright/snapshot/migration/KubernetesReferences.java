@@ -44,7 +44,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     private final RepositoryClusters targets;
     private final SecretsInUse secrets;
     private final EventWriter events;
-    private final StartupGracePeriod beginning;
+    private final StartupGracePeriod gracePeriod;
     private final DeletedClusters deleted;
 
     /** @param changed called with each Migration whose Secrets have changed */
@@ -65,7 +65,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
         this.targets = new RepositoryClusters(client, directory, changed);
         this.secrets = new SecretsInUse(client);
         this.deleted = new DeletedClusters(client);
-        this.beginning = new StartupGracePeriod(clock, deleted::isGone);
+        this.gracePeriod = new StartupGracePeriod(clock, deleted::isGone);
         this.events = new EventWriter(client);
     }
 
@@ -140,7 +140,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public boolean mayNotKnowClusters(Migration migration) {
-        return sides(migration).anyMatch(side -> beginning.mayNotKnow(cluster(migration, side)));
+        return sides(migration).anyMatch(side -> gracePeriod.mayNotKnow(cluster(migration, side)));
     }
 
     @Override

@@ -44,8 +44,8 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
 
     /** Blocks writes to an index, and waits for the writes in progress. A deleted index is ignored. */
     void blockWrites(String index) {
-        Verdict<WriteBlock> verdict = source.ask(api -> api.blockWrites(index));
-        if (verdict instanceof Verdict.Refused<WriteBlock>(var why)
+        Verdict<WriteBlock> outcome = source.ask(api -> api.blockWrites(index));
+        if (outcome instanceof Verdict.Refused<WriteBlock>(var why)
                 && !why.type().equals(GONE)) {
             if (why.type().equals(BUSY)) {
                 throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
@@ -92,7 +92,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
 
     private static boolean isOpen(Reply<Verdict<Done>> reply) {
         return reply.asOptional()
-                .filter(verdict -> !(verdict instanceof Verdict.Refused<Done>(var why))
+                .filter(outcome -> !(outcome instanceof Verdict.Refused<Done>(var why))
                         || why.type().equals(GONE))
                 .isPresent();
     }
@@ -148,13 +148,13 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         if (aliases.isEmpty()) {
             return;
         }
-        Verdict<Done> verdict = target.ask(api -> {
+        Verdict<Done> outcome = target.ask(api -> {
             check.run();
             return api.changeAliases(aliases.stream()
                     .<AliasAction>map(a -> new AliasAction.Add(a.alias(), a.index(), false))
                     .toList());
         });
-        if (verdict instanceof Verdict.Refused<Done>(var why)) {
+        if (outcome instanceof Verdict.Refused<Done>(var why)) {
             throw refused("the aliases could not be created on the target: ", why);
         }
     }
@@ -163,7 +163,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     void removeAliases(List<AliasSwitch> aliases) {
         if (!aliases.isEmpty()) {
             target.require(
-                    api -> Verdict.then(Verdict.granted(api.aliases()), all -> removeAliases(api, aliases, all)));
+                    api -> Verdict.then(Verdict.accepted(api.aliases()), all -> removeAliases(api, aliases, all)));
         }
     }
 

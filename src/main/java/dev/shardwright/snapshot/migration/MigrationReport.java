@@ -77,20 +77,20 @@ final class MigrationReport {
     // ---- rounds while the source accepts writes
 
     /** The next round starts. Earlier rounds show how long writes will be blocked. */
-    MigrationStatus catchUpSnapshotting(CatchUpStatus sofar) {
+    MigrationStatus catchUpSnapshotting(CatchUpStatus progress) {
         CatchUpStatus next =
-                new CatchUpStatus(sofar.round(), text(), sofar.bytes(), sofar.expectedBlockSeconds(), null);
+                new CatchUpStatus(progress.round(), text(), progress.bytes(), progress.expectedBlockSeconds(), null);
         return at(next().inRound(CopyRound.number(migration) + 1).catchUp(next), Phase.CatchUpSnapshotting);
     }
 
     /** The earlier rounds were short enough to block writes. */
-    MigrationStatus blocking(CatchUpStatus sofar) {
-        return at(next().catchUp(sofar), Phase.Blocking);
+    MigrationStatus blocking(CatchUpStatus progress) {
+        return at(next().catchUp(progress), Phase.Blocking);
     }
 
     /** Writes would be blocked for too long, so the user must decide. */
-    MigrationStatus tooSlow(CatchUpStatus sofar) {
-        return at(next().catchUp(exceeding(sofar)), Phase.Waiting, SnapshotReason.BlockTooLong, blockTooLong(sofar));
+    MigrationStatus tooSlow(CatchUpStatus progress) {
+        return at(next().catchUp(exceeding(progress)), Phase.Waiting, SnapshotReason.BlockTooLong, blockTooLong(progress));
     }
 
     /** What the user can do when writes would be blocked, or were blocked, for longer than allowed. */
@@ -98,10 +98,10 @@ final class MigrationReport {
         return blockTooLong(before.catchUp());
     }
 
-    private String blockTooLong(CatchUpStatus sofar) {
-        String copying = sofar.expectedBlockSeconds() == null
+    private String blockTooLong(CatchUpStatus progress) {
+        String copying = progress.expectedBlockSeconds() == null
                 ? ""
-                : " Copying the last changes took " + sofar.expectedBlockSeconds() + " s.";
+                : " Copying the last changes took " + progress.expectedBlockSeconds() + " s.";
         return "writes to the source must be blocked for longer than spec.cutover.maxBlockSeconds allows (" + limit()
                 + " s)." + copying + " The source accepts writes now. Reduce the writes to it, or raise this value: the"
                 + " Migration continues when you change it";
@@ -187,15 +187,15 @@ final class MigrationReport {
 
     /** The source accepts writes again. */
     MigrationStatus writable() {
-        return still(next().at(Phase.RollingBack).blocked(null, List.of()));
+        return stillFailed(next().at(Phase.RollingBack).blocked(null, List.of()));
     }
 
     /** All changes were set back. */
     MigrationStatus rolledBack() {
-        return still(next().at(Phase.Ended).finished(text()).switched(null));
+        return stillFailed(next().at(Phase.Ended).finished(text()).switched(null));
     }
 
-    private MigrationStatus still(MigrationStatusBuilder failed) {
+    private MigrationStatus stillFailed(MigrationStatusBuilder failed) {
         Condition why = failure().orElseThrow();
         return succeeded(failed, "False", why::getReason, why.getMessage());
     }
@@ -244,9 +244,9 @@ final class MigrationReport {
                         migration.getSpec().target().clusterName());
     }
 
-    private CatchUpStatus exceeding(CatchUpStatus sofar) {
+    private CatchUpStatus exceeding(CatchUpStatus progress) {
         return new CatchUpStatus(
-                sofar.round(), sofar.startedAt(), sofar.bytes(), sofar.expectedBlockSeconds(), limit());
+                progress.round(), progress.startedAt(), progress.bytes(), progress.expectedBlockSeconds(), limit());
     }
 
     private int limit() {
@@ -264,21 +264,21 @@ final class MigrationReport {
         return conditions(next, status, reason, message, SnapshotReason.Blocked);
     }
 
-    /** @param trouble the reason why writes to the source cannot be allowed, if the Migration waits for that */
+    /** @param stalledReason the reason why writes to the source cannot be allowed, if the Migration waits for that */
     private MigrationStatus conditions(
-            MigrationStatusBuilder next, String status, Reason reason, String message, Reason trouble) {
+            MigrationStatusBuilder next, String status, Reason reason, String message, Reason stalledReason) {
         MigrationStatus plain = next.build();
         List<Condition> all = new ArrayList<>();
         all.add(Conditions.find(plain.conditions(), COPIED)
                 .orElseGet(
                         () -> condition(COPIED, UNKNOWN, SnapshotReason.NotYet, "the first copy is not complete yet")));
         all.add(condition(SUCCEEDED, status, reason, message));
-        writable(plain, trouble).ifPresent(all::add);
+        writable(plain, stalledReason).ifPresent(all::add);
         return next.conditions(all).build();
     }
 
     /** The condition that says whether the source accepts writes; empty if this Migration has never blocked them. */
-    private Optional<Condition> writable(MigrationStatus next, Reason trouble) {
+    private Optional<Condition> writable(MigrationStatus next, Reason stalledReason) {
         if (next.blockedIndices().isEmpty()) {
             return Conditions.find(migration, SOURCE_WRITABLE)
                     .map(c -> condition(
@@ -298,7 +298,7 @@ final class MigrationReport {
         if (!opening || next.waitingFor() == null) {
             return Optional.of(condition(SOURCE_WRITABLE, "False", SnapshotReason.Blocked, blocked));
         }
-        String wayOut = deleted
+        String advice = deleted
                 ? ". The Migration is kept until they accept writes. To delete it now: kubectl annotate"
                         + " migrations.shardwright.dev "
                         + migration.getMetadata().getName() + " "
@@ -307,8 +307,8 @@ final class MigrationReport {
         return Optional.of(condition(
                 SOURCE_WRITABLE,
                 "False",
-                trouble,
-                blocked + ". They cannot be opened yet: " + next.waitingFor() + wayOut));
+                stalledReason,
+                blocked + ". They cannot be opened yet: " + next.waitingFor() + advice));
     }
 
     private Condition condition(String type, String status, Reason reason, String message) {

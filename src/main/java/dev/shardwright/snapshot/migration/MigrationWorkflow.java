@@ -141,8 +141,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     /** Checks the spec, and writes the start to the status before anything is changed. */
     private void start() {
         Optional.ofNullable(spec().rename())
-                .flatMap(IndexRenaming::flaw)
-                .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::flaw))
+                .flatMap(IndexRenaming::problem)
+                .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::problem))
                 .ifPresent(MigrationWorkflow::refuseSpec);
         findService();
         next(report().started());
@@ -258,11 +258,11 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                 next(report().aboutToBlock(batch));
                 batch.forEach(clusters::blockWrites);
             }
-            List<String> still = source().writable();
-            if (!still.isEmpty()) {
+            List<String> stillFailed = source().writable();
+            if (!stillFailed.isEmpty()) {
                 throw new WaitingException(
                         SnapshotReason.StillWritable,
-                        "another client has allowed writes to the source, or created an index: " + ShortList.of(still)
+                        "another client has allowed writes to the source, or created an index: " + ShortList.of(stillFailed)
                                 + ". Writes to them are blocked, too");
             }
         }
@@ -401,7 +401,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** The Service of the application; empty if it does not exist. One that points elsewhere may already be in use. */
     private Optional<Service> findService() {
-        traffic().flaw().ifPresent(MigrationWorkflow::refuseSpec);
+        traffic().problem().ifPresent(MigrationWorkflow::refuseSpec);
         Optional<Service> service = references.service(migration());
         traffic().conflict(service).ifPresent(why -> {
             throw new WaitingException(SnapshotReason.ServiceTaken, why);
@@ -409,8 +409,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         return service;
     }
 
-    private static void refuseSpec(String flaw) {
-        throw new WaitingException(SnapshotReason.InvalidSpec, flaw);
+    private static void refuseSpec(String problem) {
+        throw new WaitingException(SnapshotReason.InvalidSpec, problem);
     }
 
     /** After its start, the operator does not know all ElasticClusters yet. */

@@ -31,10 +31,10 @@ record TrafficSwitch(Migration migration) {
     }
 
     /** Why a Service cannot lead to one of the clusters; empty if it can. */
-    Optional<String> flaw() {
+    Optional<String> problem() {
         return isWanted()
-                ? flaw("source", migration.getSpec().source())
-                        .or(() -> flaw("target", migration.getSpec().target()))
+                ? problem("source", migration.getSpec().source())
+                        .or(() -> problem("target", migration.getSpec().target()))
                         .or(this::samePlace)
                 : Optional.empty();
     }
@@ -116,7 +116,7 @@ record TrafficSwitch(Migration migration) {
         return Labels.label(service, Labels.MIGRATION).orElse("");
     }
 
-    private static Optional<String> flaw(String field, MigrationSide side) {
+    private static Optional<String> problem(String field, MigrationSide side) {
         if (side.external() == null) {
             return Optional.empty();
         }

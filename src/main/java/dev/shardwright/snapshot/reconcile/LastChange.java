@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 public record LastChange(
         WorkflowRun<?, ?> run, BooleanSupplier isClusterUnseen, Supplier<ClusterResolver.Lookup> cluster) {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** Makes the change. Returns why it was not possible; empty if it was made. */
@@ -25,7 +25,7 @@ public record LastChange(
         while (isClusterUnseen.getAsBoolean()) {
             run.sleep(PAUSE);
         }
-        Instant end = run.now().plus(PATIENCE);
+        Instant end = run.now().plus(TIMEOUT);
         while (true) {
             try {
                 change.run();

@@ -39,10 +39,10 @@ public final class Pace {
     }
 
     /** The remaining time at the current speed; empty if the progress is too small to calculate it. */
-    public static Optional<String> left(Duration elapsed, int percent) {
+    public static Optional<String> timeLeft(Duration elapsed, int percent) {
         return percent < MEANINGFUL || percent >= WHOLE
                 ? Optional.empty()
-                : Optional.of(words(elapsed.multipliedBy(WHOLE - percent).dividedBy(percent)));
+                : Optional.of(format(elapsed.multipliedBy(WHOLE - percent).dividedBy(percent)));
     }
 
     /**
@@ -50,7 +50,7 @@ public final class Pace {
      *
      * @param startedAt null if it is not known
      */
-    public static Duration poll(String startedAt, Instant now) {
+    public static Duration pollInterval(String startedAt, Instant now) {
         return Timestamps.parse(startedAt)
                         .filter(start -> start.plus(LONG).isBefore(now))
                         .isPresent()
@@ -59,7 +59,7 @@ public final class Pace {
     }
 
     /** A duration in short form: 42s, 15m, 3h. */
-    public static String words(Duration duration) {
+    public static String format(Duration duration) {
         long seconds = Math.max(0, duration.toSeconds());
         if (seconds < MANY_SECONDS) {
             return seconds + "s";

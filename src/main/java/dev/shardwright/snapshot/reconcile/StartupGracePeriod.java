@@ -33,19 +33,19 @@ public final class StartupGracePeriod {
      * Whether the operator cannot know yet whether a cluster exists. Must be called in every reconcile, from the first
      * one.
      */
-    public boolean mayNotKnow(ClusterResolver.Lookup site) {
-        return isMissing(site, LASTS);
+    public boolean mayNotKnow(ClusterResolver.Lookup lookup) {
+        return isMissing(lookup, LASTS);
     }
 
     /** Whether a deletion must wait, because the ElasticCluster exists and was not reconciled yet. */
-    public boolean isOnlyUnseen(ClusterResolver.Lookup site, String namespace, ClusterRef cluster) {
-        return isMissing(site, ALL_SEEN) && !isGone.test(namespace, cluster);
+    public boolean isOnlyUnseen(ClusterResolver.Lookup lookup, String namespace, ClusterRef cluster) {
+        return isMissing(lookup, ALL_SEEN) && !isGone.test(namespace, cluster);
     }
 
-    private boolean isMissing(ClusterResolver.Lookup site, Duration since) {
+    private boolean isMissing(ClusterResolver.Lookup lookup, Duration since) {
         Instant now = clock.instant();
         began.compareAndSet(null, now);
-        return site instanceof ClusterResolver.Lookup.Missing missing
+        return lookup instanceof ClusterResolver.Lookup.Missing missing
                 && missing.reason() == SnapshotReason.ClusterMissing
                 && now.isBefore(began.get().plus(since));
     }

@@ -127,8 +127,8 @@ record Diagnosis(SnapshotReason reason, String message) {
     private record Message(Optional<String> node, String text) {}
 
     /** Finds the reason for an error response. The result does not depend on the order of the nodes in it. */
-    static Diagnosis of(ErrorResponse complaint) {
-        List<Message> messages = messages(complaint);
+    static Diagnosis of(ErrorResponse error) {
+        List<Message> messages = messages(error);
         for (Symptom symptom : SYMPTOMS) {
             for (Message message : messages) {
                 Optional<Sign> sign = symptom.sign(message.text());
@@ -155,17 +155,17 @@ record Diagnosis(SnapshotReason reason, String message) {
                 || reason == SnapshotReason.AccessDenied;
     }
 
-    private static List<Message> messages(ErrorResponse complaint) {
+    private static List<Message> messages(ErrorResponse error) {
         List<Message> messages = new ArrayList<>();
-        for (NodeComplaint node : ErrorText.nodes(complaint)) {
+        for (NodeComplaint node : ErrorText.nodes(error)) {
             messages.add(new Message(Optional.of(ErrorText.name(node)), ErrorText.steady(node.text())));
         }
-        complaint.causes().stream()
+        error.causes().stream()
                 .map(ErrorText::steady)
                 .sorted()
                 .forEach(text -> messages.add(new Message(Optional.empty(), text)));
-        Message whole = new Message(Optional.empty(), ErrorText.of(complaint));
-        messages.add(complaint.nodes().isEmpty() && !complaint.causes().isEmpty() ? 0 : messages.size(), whole);
+        Message whole = new Message(Optional.empty(), ErrorText.of(error));
+        messages.add(error.nodes().isEmpty() && !error.causes().isEmpty() ? 0 : messages.size(), whole);
         return messages;
     }
 

@@ -26,7 +26,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     private final Cache<SnapshotRepository> repositories;
     private final ClusterResolver clusters;
     private final NamedSecrets secrets;
-    private final StartupGracePeriod beginning;
+    private final StartupGracePeriod gracePeriod;
 
     /** @param changed called with each SnapshotRepository whose Secrets have changed */
     KubernetesReferences(
@@ -39,7 +39,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
         this.repositories = repositories;
         this.clusters = new ClusterResolver(directory);
         this.secrets = new NamedSecrets(client, changed);
-        this.beginning = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
+        this.gracePeriod = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
     }
 
     @Override
@@ -49,12 +49,12 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
 
     @Override
     public boolean mayNotKnowCluster(SnapshotRepository repository) {
-        return beginning.mayNotKnow(cluster(repository));
+        return gracePeriod.mayNotKnow(cluster(repository));
     }
 
     @Override
     public boolean isClusterUnseen(SnapshotRepository repository) {
-        return beginning.isOnlyUnseen(
+        return gracePeriod.isOnlyUnseen(
                 cluster(repository),
                 repository.getMetadata().getNamespace(),
                 repository.getSpec().clusterRef());

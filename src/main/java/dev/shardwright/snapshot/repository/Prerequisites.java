@@ -14,8 +14,8 @@ import java.util.Optional;
 record Prerequisites(SnapshotRepository repository, References references) {
     /** Throws a FailedException with the first problem. */
     void check() {
-        require(SnapshotReason.InvalidSpec, Registration.flaw(repository));
-        require(SnapshotReason.NameTaken, RepositoryConflicts.namesake(repository, references.all()));
+        require(SnapshotReason.InvalidSpec, Registration.problem(repository));
+        require(SnapshotReason.NameTaken, RepositoryConflicts.nameConflict(repository, references.all()));
         require(SnapshotReason.RoleConflict, RoleConflict.of(repository, references.all()));
         require(SnapshotReason.SecretMissing, missingCredentials());
         if (references.cluster(repository) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
@@ -36,10 +36,10 @@ record Prerequisites(SnapshotRepository repository, References references) {
         return RepositoryTypes.of(repository.getSpec())
                 .credentials(repository)
                 .filter(credentials -> repository.getSpec().clusterRef() != null)
-                .flatMap(this::flaw);
+                .flatMap(this::problem);
     }
 
-    private Optional<String> flaw(ClientCredentials credentials) {
+    private Optional<String> problem(ClientCredentials credentials) {
         Optional<Secret> secret = references.credentials(repository);
         if (secret.isEmpty()) {
             return Optional.of(credentials.field() + ": there is no Secret " + credentials.secretName()
@@ -47,7 +47,7 @@ record Prerequisites(SnapshotRepository repository, References references) {
                     + " used");
         }
         return RepositoryTypes.of(repository.getSpec())
-                .flaw(NamedSecrets.text(secret.get()))
+                .problem(NamedSecrets.text(secret.get()))
                 .map(why -> credentials.field() + ": Secret " + credentials.secretName() + " " + why);
     }
 

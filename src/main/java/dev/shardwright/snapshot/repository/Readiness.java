@@ -10,7 +10,7 @@ public final class Readiness {
     private Readiness() {}
 
     /** Why the repository cannot be used; empty if it can be used. */
-    public static Optional<String> objection(SnapshotRepository repository) {
+    public static Optional<String> blocker(SnapshotRepository repository) {
         Optional<Condition> ready = Conditions.find(repository, "Ready");
         return ready.filter(c -> c.getStatus().equals("True")).isPresent()
                 ? Optional.empty()

@@ -41,7 +41,7 @@ public record Registration(String name, String type, Map<String, String> setting
     }
 
     /** Why spec.settings is not valid: it contains a setting for which there is a field. Empty if it is valid. */
-    static Optional<String> flaw(SnapshotRepository resource) {
+    static Optional<String> problem(SnapshotRepository resource) {
         String fields = "." + RepositoryTypes.of(resource.getSpec()).name();
         return new TreeSet<>(fields(resource).keySet())
                 .stream()

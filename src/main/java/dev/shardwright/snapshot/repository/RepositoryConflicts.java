@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Finds other writers to the same storage location. Two clusters that write there damage each other's snapshots. */
 final class RepositoryConflicts {
-    private static final String WAY_OUT =
+    private static final String ADVICE =
             " To fix: set readOnly: true on one of the two clusters; or, if the other cluster no longer exists, set"
                     + " allowSecondWriter: true";
 
@@ -24,7 +24,7 @@ final class RepositoryConflicts {
     private RepositoryConflicts() {}
 
     /** An older SnapshotRepository with the same name in the same cluster. Only the older one is registered. */
-    static Optional<String> namesake(SnapshotRepository mine, Collection<SnapshotRepository> all) {
+    static Optional<String> nameConflict(SnapshotRepository mine, Collection<SnapshotRepository> all) {
         return all.stream()
                 .filter(r -> !r.getMetadata().getUid().equals(mine.getMetadata().getUid()))
                 .filter(r -> Registration.name(r).equals(Registration.name(mine)) && isSameCluster(r, mine))
@@ -52,14 +52,14 @@ final class RepositoryConflicts {
                 .min(AGE)
                 .map(r -> "SnapshotRepository " + r.getMetadata().getNamespace() + "/"
                         + r.getMetadata().getName() + " writes to the same storage location, and two writers damage"
-                        + " each other's snapshots." + WAY_OUT);
+                        + " each other's snapshots." + ADVICE);
     }
 
     /**
      * Another cluster that has written snapshots there. It is recognized by the cluster UUID in the metadata of the
      * snapshots.
      */
-    static Optional<String> stranger(List<SnapshotInfo> snapshots, String clusterUuid) {
+    static Optional<String> snapshotOfOtherCluster(List<SnapshotInfo> snapshots, String clusterUuid) {
         return snapshots.stream()
                 .filter(s -> s.metadata().containsKey(SnapshotMetadata.CLUSTER))
                 .filter(s -> !s.metadata().get(SnapshotMetadata.CLUSTER).equals(clusterUuid))
@@ -67,7 +67,7 @@ final class RepositoryConflicts {
                 .map(s -> "snapshot " + s.name() + " in this storage location was taken by another cluster ("
                         + s.metadata().get(SnapshotMetadata.CLUSTER)
                         + "), and two writers damage each other's snapshots. The"
-                        + " repository is registered read-only until this is resolved." + WAY_OUT);
+                        + " repository is registered read-only until this is resolved." + ADVICE);
     }
 
     /**

@@ -41,7 +41,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      * The check is in progress. A recent result for the same spec stays in the condition until there is a new one, also if the
      * last check had to wait: its reason is not written again with each attempt.
      */
-    SnapshotRepositoryStatus underWay(SnapshotReason reason, String message) {
+    SnapshotRepositoryStatus inProgress(SnapshotReason reason, String message) {
         boolean isKnown = verifiedFor(WHILE_VERIFYING).isPresent()
                 || ready().filter(c -> !c.getStatus().equals("True")
                                 && STEPS.stream().noneMatch(step -> step.isOf(c))

@@ -36,7 +36,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     /** After this time, a failed check is repeated, because a key or a bucket may have been corrected. */
     private static final Duration RETRY = Duration.ofSeconds(30);
     /** After this time, a check without an answer is repeated. */
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration RETRY_WITHOUT_ANSWER = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofSeconds(1);
     /** The newest snapshots are sufficient to find out who has written last. */
@@ -103,7 +103,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             run.repeatAfter(retry);
         } catch (WaitingException e) {
             run.write(waiting(e));
-            run.repeatAfter(SILENCE);
+            run.repeatAfter(RETRY_WITHOUT_ANSWER);
         }
     }
 
@@ -124,7 +124,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     /** Registers the repository if the cluster has no registration that it can use. Returns whether it was necessary. */
     private boolean register() {
-        run.write(report().underWay(
+        run.write(report().inProgress(
                         SnapshotReason.Asking, "reading the registration of the repository from the cluster"));
         Optional<RepositoryInfo> found = registration();
         if (isUsable(found)) {
@@ -133,7 +133,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         if (found.filter(wanted::writesThereToo).isEmpty()) {
             checkOtherWriters();
         }
-        send(wanted, report().underWay(SnapshotReason.Registering, "registering the repository"));
+        send(wanted, report().inProgress(SnapshotReason.Registering, "registering the repository"));
         Optional<RepositoryInfo> registered = registration();
         if (!isUsable(registered)) {
             throw new FailedException(SnapshotReason.NotRegistered, wanted.difference(registered));
@@ -152,10 +152,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
         send(
                 wanted.readOnly(),
-                report().underWay(
+                report().inProgress(
                                 SnapshotReason.Looking, "checking which cluster has written to this storage location"));
         List<SnapshotInfo> newest = require(api -> api.newestSnapshots(wanted.name(), NEWEST));
-        RepositoryConflicts.stranger(newest, uuid.get()).ifPresent(message -> {
+        RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get()).ifPresent(message -> {
             retry = LASTS;
             throw new FailedException(SnapshotReason.SecondWriter, message);
         });
@@ -172,7 +172,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     }
 
     private void verify() {
-        run.write(report().underWay(SnapshotReason.Verifying, "all nodes are verifying the repository"));
+        run.write(report().inProgress(SnapshotReason.Verifying, "all nodes are verifying the repository"));
         Instant start = run.now();
         String credentials = credentials();
         Set<String> nodes = require(api -> api.verifyRepository(wanted.name())).stream()

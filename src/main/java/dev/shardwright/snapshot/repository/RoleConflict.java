@@ -19,15 +19,15 @@ final class RoleConflict {
      * The message about the role that the pods have, and for which repository; empty if they have the required role.
      */
     static Optional<String> of(SnapshotRepository mine, Collection<SnapshotRepository> all) {
-        return WebIdentity.of(mine).map(S3Credentials::roleArn).flatMap(role -> decisive(mine, all)
+        return WebIdentity.of(mine).map(S3Credentials::roleArn).flatMap(role -> identitySource(mine, all)
                 .flatMap(first -> message(mine, role, first)));
     }
 
-    private static Optional<SnapshotRepository> decisive(SnapshotRepository mine, Collection<SnapshotRepository> all) {
+    private static Optional<SnapshotRepository> identitySource(SnapshotRepository mine, Collection<SnapshotRepository> all) {
         List<SnapshotRepository> here = all.stream()
                 .filter(r -> RepositoryConflicts.isSameCluster(r, mine))
                 .toList();
-        return WebIdentity.decisive(ClusterResources.ranked(here));
+        return WebIdentity.identitySource(ClusterResources.ranked(here));
     }
 
     private static Optional<String> message(SnapshotRepository mine, String role, SnapshotRepository first) {

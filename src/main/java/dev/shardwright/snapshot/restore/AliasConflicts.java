@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param origins the aliases of each index, by its name in the snapshot
  */
 record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<String, IndexOrigin> origins) {
-    private static final String WAY_OUT = ". Set spec.includeAliases to false to restore the indices without aliases";
+    private static final String ADVICE = ". Set spec.includeAliases to false to restore the indices without aliases";
 
     void check(List<Obstacle> obstacles, List<String> notes) {
         Set<String> writers = new TreeSet<>();
@@ -44,18 +44,18 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
         }));
         if (!unmarked.isEmpty()) {
             notes.add("applications cannot write to these aliases any more, because they have two indices, and none is"
-                    + " marked as the write index: " + ShortList.of(unmarked) + WAY_OUT);
+                    + " marked as the write index: " + ShortList.of(unmarked) + ADVICE);
         }
         if (!writers.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.AliasConflict,
-                    "these aliases would have two write indices: " + ShortList.of(writers) + WAY_OUT));
+                    "these aliases would have two write indices: " + ShortList.of(writers) + ADVICE));
         }
         if (!names.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.AliasConflict,
                     "the restored indices have aliases with the names of existing indices or data streams: "
-                            + ShortList.of(names) + WAY_OUT));
+                            + ShortList.of(names) + ADVICE));
         }
     }
 

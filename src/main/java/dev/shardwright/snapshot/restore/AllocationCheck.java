@@ -35,7 +35,7 @@ record AllocationCheck(ClusterFeatures features, List<String> ignored) {
         });
         impossible.forEach((filters, indices) -> obstacles.add(new Obstacle(
                 SnapshotReason.NoMatchingNode,
-                "no node of the cluster may hold " + ShortList.of(indices) + ", because of " + words(filters)
+                "no node of the cluster may hold " + ShortList.of(indices) + ", because of " + describe(filters)
                         + ". Add nodes that match, or restore without these settings: spec.ignoreIndexSettings: ["
                         + String.join(
                                 ", ",
@@ -53,7 +53,7 @@ record AllocationCheck(ClusterFeatures features, List<String> ignored) {
         return ignored.stream().anyMatch(pattern -> Wildcards.match(pattern, PREFIX + filter));
     }
 
-    private static String words(Map<String, String> filters) {
+    private static String describe(Map<String, String> filters) {
         return String.join(
                 ", ",
                 filters.entrySet().stream()

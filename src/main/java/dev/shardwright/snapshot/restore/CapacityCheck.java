@@ -53,20 +53,20 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
         if (there.isEmpty()) {
             return;
         }
-        Room room = there.get();
-        bytes.filter(b -> b > room.bytesBelowLow())
+        Room capacity = there.get();
+        bytes.filter(b -> b > capacity.bytesBelowLow())
                 .ifPresent(b -> obstacles.add(new Obstacle(
                         SnapshotReason.DiskTooSmall,
                         "the snapshot needs " + Quantities.text(b) + ", and the data nodes have "
-                                + Quantities.text(room.bytesBelowLow())
+                                + Quantities.text(capacity.bytesBelowLow())
                                 + " left below the low disk watermark: enlarge the volumes, add nodes, or restore"
                                 + " fewer indices")));
-        shards.filter(s -> s > room.shardsLeft())
+        shards.filter(s -> s > capacity.shardsLeft())
                 .ifPresent(s -> obstacles.add(new Obstacle(
                         SnapshotReason.TooManyShards,
-                        "the indices have " + s + " shards, and the cluster allows " + room.shardsLeft()
+                        "the indices have " + s + " shards, and the cluster allows " + capacity.shardsLeft()
                                 + " more (cluster.max_shards_per_node): add nodes, or restore fewer indices")));
-        if (room.allocation().equals("none")) {
+        if (capacity.allocation().equals("none")) {
             obstacles.add(new Obstacle(
                     SnapshotReason.AllocationDisabled,
                     "Elasticsearch allocates no shards, because cluster.routing.allocation.enable is none: set it to"

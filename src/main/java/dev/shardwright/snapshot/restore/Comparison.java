@@ -48,7 +48,7 @@ record Comparison(
         for (String index : indices) {
             IndexCount should = expected.indices().get(index);
             if (missing.containsKey(index)) {
-                exceptions.put(index, "the snapshot lacks " + MissingShards.words(missing.get(index)) + " of it");
+                exceptions.put(index, "the snapshot lacks " + MissingShards.describe(missing.get(index)) + " of it");
             } else if (should != null && should.uncounted() != null) {
                 exceptions.put(index, should.uncounted());
             }
@@ -82,17 +82,17 @@ record Comparison(
             switch (found.get(index)) {
                 case null -> unknown.add(new Mismatch(index, range(should), null, "it was not counted"));
                 case Counted.Not(var why) -> unknown.add(new Mismatch(index, range(should), null, why));
-                case Counted.Of(var tally) -> {
-                    documents += tally.documents();
-                    if (!isOurs(record, index, tally.uuid())) {
+                case Counted.Of(var documentCount) -> {
+                    documents += documentCount.documents();
+                    if (!isOurs(record, index, documentCount.uuid())) {
                         unknown.add(new Mismatch(
-                                index, range(should), tally.documents(), "it is not the index that was restored"));
+                                index, range(should), documentCount.documents(), "it is not the index that was restored"));
                     } else if (should == null || !should.isCounted()) {
-                        unknown.add(new Mismatch(index, null, tally.documents(), why(should)));
+                        unknown.add(new Mismatch(index, null, documentCount.documents(), why(should)));
                     } else {
                         compared++;
-                        if (tally.documents() < should.lowest() || tally.documents() > should.highest()) {
-                            counts.add(new Mismatch(index, range(should), tally.documents(), null));
+                        if (documentCount.documents() < should.lowest() || documentCount.documents() > should.highest()) {
+                            counts.add(new Mismatch(index, range(should), documentCount.documents(), null));
                         }
                     }
                 }
@@ -106,7 +106,7 @@ record Comparison(
     }
 
     private static Long documents(Counted found) {
-        return found instanceof Counted.Of(var tally) ? tally.documents() : null;
+        return found instanceof Counted.Of(var documentCount) ? documentCount.documents() : null;
     }
 
     Comparison with(SampleComparison compared) {
@@ -146,7 +146,7 @@ record Comparison(
                 excepted.subList(0, Math.min(LISTED, excepted.size())));
     }
 
-    String words() {
+    String describe() {
         Mismatch first = mismatches().getFirst();
         int more = mismatches().size() - 1;
         String what =

@@ -32,7 +32,7 @@ record DetectRestoreStart(
         keys = Set.copyOf(keys);
     }
 
-    RestoreStart look(TargetCluster cluster) {
+    RestoreStart detect(TargetCluster cluster) {
         List<IndexDetails> there = cluster.require(api -> api.indices(List.of())).stream()
                 .filter(i -> targets.contains(i.name()))
                 .sorted(Comparator.comparing(IndexDetails::name))
@@ -42,15 +42,15 @@ record DetectRestoreStart(
                 .map(IndexDetails::name)
                 .toList();
         return open.isEmpty()
-                ? judge(there, Set.of())
-                : judge(
+                ? evaluate(there, Set.of())
+                : evaluate(
                         there,
                         restored(
                                 cluster.require(api -> api.shardStates(open)),
                                 cluster.require(api -> api.recoveries(open))));
     }
 
-    private RestoreStart judge(List<IndexDetails> there, Set<String> restored) {
+    private RestoreStart evaluate(List<IndexDetails> there, Set<String> restored) {
         if (there.stream().anyMatch(i -> restored.contains(i.name()) && isNew(i))) {
             Map<String, RestoredIndex> made = new TreeMap<>();
             there.stream()
@@ -82,14 +82,14 @@ record DetectRestoreStart(
      * where it comes from.
      */
     private boolean isOurs(IndexDetails index, Set<String> restored) {
-        return mayBeOurs(index) && (wasThere(index) || restored.contains(index.name()));
+        return mayBeOurs(index) && (existedBefore(index) || restored.contains(index.name()));
     }
 
     private boolean mayBeOurs(IndexDetails index) {
-        return isNew(index) && (!wasThere(index) || Identity.of(index).history() != null);
+        return isNew(index) && (!existedBefore(index) || Identity.of(index).history() != null);
     }
 
-    private boolean wasThere(IndexDetails index) {
+    private boolean existedBefore(IndexDetails index) {
         return inTheWay.containsKey(index.name());
     }
 

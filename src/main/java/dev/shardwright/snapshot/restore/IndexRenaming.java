@@ -33,7 +33,7 @@ public final class IndexRenaming {
     }
 
     /** Why a renaming is not valid; empty if it is valid. */
-    public static Optional<String> flaw(Rename rename) {
+    public static Optional<String> problem(Rename rename) {
         try {
             Pattern.compile(rename.pattern());
             // The empty alternative always matches, so the replacement is checked too.

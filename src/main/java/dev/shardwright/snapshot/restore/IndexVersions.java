@@ -45,15 +45,15 @@ record IndexVersions(ServerIdentity server, Optional<String> license) {
         }
         String message = "Elasticsearch " + here + " reads indices that were created by version " + (here - 1) + " or "
                 + here + ". These indices are older: " + ShortList.of(old) + ". ";
-        String wayOut = "Select other indices in spec.indices, or reindex them and take a new snapshot";
+        String advice = "Select other indices in spec.indices, or reindex them and take a new snapshot";
         if (license.isEmpty()) {
             notes.add(message + "Elasticsearch may refuse them if its license does not include archive indices. "
-                    + wayOut);
+                    + advice);
         } else if (!WITH_ARCHIVES.contains(license.get())) {
             obstacles.add(new Obstacle(
                     SnapshotReason.IndexTooOld,
                     message + "The license of the cluster (" + license.get() + ") does not include archive indices. "
-                            + wayOut));
+                            + advice));
         }
     }
 

@@ -28,7 +28,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     private final KubernetesClient client;
     private final Cache<Snapshot> snapshots;
     private final Cache<SnapshotRepository> repositories;
-    private final RepositoryClusters sites;
+    private final RepositoryClusters repositoryClusters;
     private final RepositoryClusters others;
     private final DeletedClusters gone;
     /** External clusters. Their Secrets may be deleted before the Restore when all are deleted together. */
@@ -44,7 +44,7 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
         this.client = client;
         this.snapshots = snapshots;
         this.repositories = repositories;
-        this.sites = new RepositoryClusters(client, clusters, changed);
+        this.repositoryClusters = new RepositoryClusters(client, clusters, changed);
         this.others = new RepositoryClusters(client, clusters, changed);
         this.gone = new DeletedClusters(client);
     }
@@ -52,31 +52,31 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
     @Override
     public Optional<Snapshot> snapshot(Restore restore) {
         return Optional.ofNullable(restore.getSpec().snapshotRef())
-                .flatMap(ref -> snapshots.get(beside(restore, ref.name())));
+                .flatMap(ref -> snapshots.get(inSameNamespace(restore, ref.name())));
     }
 
     @Override
     public Optional<SnapshotRepository> repository(Restore restore) {
         return Optional.ofNullable(restore.getSpec().repositoryRef())
                 .or(() -> snapshot(restore).map(s -> s.getSpec().repositoryRef()))
-                .flatMap(ref -> repositories.get(beside(restore, ref.name())));
+                .flatMap(ref -> repositories.get(inSameNamespace(restore, ref.name())));
     }
 
     @Override
     public ClusterResolver.Lookup cluster(Restore restore, Place place) {
         ResourceID id = ResourceID.fromResource(restore);
-        ClusterResolver.Lookup site = sites.of(id, place);
+        ClusterResolver.Lookup lookup = repositoryClusters.of(id, place);
         if (place.external() == null) {
-            return site;
+            return lookup;
         }
-        if (site instanceof ClusterResolver.Lookup.Found) {
-            outside.put(id, site);
-            return site;
+        if (lookup instanceof ClusterResolver.Lookup.Found) {
+            outside.put(id, lookup);
+            return lookup;
         }
         // An existing Secret is always used, because its owner may have removed the address from it.
-        boolean isSecretGone = site instanceof ClusterResolver.Lookup.Missing missing
+        boolean isSecretGone = lookup instanceof ClusterResolver.Lookup.Missing missing
                 && missing.reason() == SnapshotReason.SecretMissing;
-        return isSecretGone && restore.isMarkedForDeletion() ? outside.getOrDefault(id, site) : site;
+        return isSecretGone && restore.isMarkedForDeletion() ? outside.getOrDefault(id, lookup) : lookup;
     }
 
     @Override
@@ -112,20 +112,20 @@ final class KubernetesReferences implements References, WorkflowReconciler.Relat
                 .flatMap(RestoreRecord::of);
     }
 
-    private static ResourceID beside(Restore restore, String name) {
+    private static ResourceID inSameNamespace(Restore restore, String name) {
         return new ResourceID(name, restore.getMetadata().getNamespace());
     }
 
     @Override
     public void forget(ResourceID restore) {
         outside.remove(restore);
-        sites.forget(restore);
+        repositoryClusters.forget(restore);
         others.forget(restore);
     }
 
     @Override
     public void close() {
-        sites.close();
+        repositoryClusters.close();
         others.close();
     }
 }

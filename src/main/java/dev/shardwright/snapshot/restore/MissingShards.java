@@ -28,13 +28,13 @@ final class MissingShards {
     }
 
     /** For example: orders (shard 0), logs (shards 1, 4). */
-    static String words(Map<String, List<Integer>> missing) {
+    static String describe(Map<String, List<Integer>> missing) {
         return ShortList.of(missing.entrySet().stream()
-                .map(index -> index.getKey() + " (" + words(index.getValue()) + ")")
+                .map(index -> index.getKey() + " (" + describe(index.getValue()) + ")")
                 .toList());
     }
 
-    static String words(List<Integer> shards) {
+    static String describe(List<Integer> shards) {
         return (shards.size() == 1 ? "shard " : "shards ")
                 + shards.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }

@@ -57,7 +57,7 @@ final class PreflightCheck {
     /** @param counts the counts of the snapshot; empty if there are none */
     static Result of(RestoreSpec spec, Place place, RestoreFacts facts, Optional<Counts> counts) {
         PreflightCheck check = new PreflightCheck(spec, place, facts, counts);
-        return facts.snapshot().map(check::look).orElseGet(check::missing);
+        return facts.snapshot().map(check::checkSnapshot).orElseGet(check::missing);
     }
 
     private Result missing() {
@@ -68,7 +68,7 @@ final class PreflightCheck {
                 new RestoreTargets(List.of(), Map.of(), List.of()), Map.of(), List.of(), Optional.empty(), List.of());
     }
 
-    private Result look(SnapshotInfo snapshot) {
+    private Result checkSnapshot(SnapshotInfo snapshot) {
         RestoreTargets chosen = RestoreTargets.of(spec, snapshot, counts, obstacles);
         Map<String, List<Integer>> missing = MissingShards.of(chosen, snapshot);
         checkState(snapshot, chosen, missing);
@@ -93,10 +93,10 @@ final class PreflightCheck {
         facts.features().ifPresent(features -> new AllocationCheck(features, spec.ignoreIndexSettings())
                 .check(origins, obstacles));
         CapacityCheck weight = CapacityCheck.of(chosen, snapshot, facts, counts);
-        weight.check(facts.room(), obstacles);
+        weight.check(facts.capacity(), obstacles);
         new Expectations(spec, counts).check(chosen, missing, obstacles);
         notes.addAll(weight.notes());
-        if (facts.room().isEmpty()) {
+        if (facts.capacity().isEmpty()) {
             notes.add("disk space was not checked, because the cluster does not report its disk usage");
         }
         notes.addAll(new PreflightNotes(spec, snapshot, chosen, missing, facts, counts).all());
@@ -146,14 +146,14 @@ final class PreflightCheck {
                 if (!spec.partial() && (!isListed || !missing.isEmpty())) {
                     add(
                             SnapshotReason.SnapshotNotGood,
-                            "the snapshot lacks shards of " + (isListed ? MissingShards.words(missing) : "some indices")
+                            "the snapshot lacks shards of " + (isListed ? MissingShards.describe(missing) : "some indices")
                                     + ": set spec.partial to true to restore these indices without the missing shards,"
                                     + " or select other indices in spec.indices");
                 } else if (!missing.isEmpty()
                         && chosen.targets().keySet().stream().allMatch(i -> isEmpty(i, missing))) {
                     add(
                             SnapshotReason.NothingToRestore,
-                            "the snapshot has no shard of " + MissingShards.words(missing)
+                            "the snapshot has no shard of " + MissingShards.describe(missing)
                                     + ": choose another snapshot");
                 }
             }
@@ -234,7 +234,7 @@ final class PreflightCheck {
                 record.targetNames().stream().limit(FIRST).toList(),
                 weight.flatMap(CapacityCheck::shards).orElse(null),
                 weight.flatMap(CapacityCheck::bytes).orElse(null),
-                facts.room().map(Room::bytesBelowLow).orElse(null),
+                facts.capacity().map(Room::bytesBelowLow).orElse(null),
                 facts.snapshot().flatMap(SnapshotInfo::version).orElse(null),
                 facts.server().version(),
                 obstacles.stream().map(Obstacle::message).toList(),

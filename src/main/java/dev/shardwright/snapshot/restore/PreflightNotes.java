@@ -53,7 +53,7 @@ record PreflightNotes(
                     + " documents twice. To restore no aliases, set spec.includeAliases to false");
         }
         if (!missing.isEmpty()) {
-            notes.add("the snapshot lacks these shards, so they will be empty: " + MissingShards.words(missing));
+            notes.add("the snapshot lacks these shards, so they will be empty: " + MissingShards.describe(missing));
         }
         lifecycle().ifPresent(notes::add);
         if (!chosen.streams().isEmpty() && isElasticsearch()) {

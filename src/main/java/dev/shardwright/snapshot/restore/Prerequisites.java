@@ -39,7 +39,7 @@ record Prerequisites(Restore restore, References references) {
         if (references.cluster(restore, place) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
             throw new WaitingException(reason, message);
         }
-        Readiness.objection(repository).ifPresent(why -> {
+        Readiness.blocker(repository).ifPresent(why -> {
             throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
         });
         return place;

@@ -48,12 +48,12 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                     restore,
                     "status.record cannot be read. The restored indices may still have temporary"
                             + " settings, and indices that should be overwritten may be closed");
-        } else if (!record.get().hasNothingToPutBack()) {
-            putBack(restore, record.get());
+        } else if (!record.get().hasNothingToUndo()) {
+            undoChanges(restore, record.get());
         }
     }
 
-    private void putBack(Restore restore, RestoreRecord record) {
+    private void undoChanges(Restore restore, RestoreRecord record) {
         if (Labels.isTrue(restore, Labels.FORCE_DELETE) || references.isClusterGone(restore, record.place())) {
             leftBehind.accept(restore, record.changed());
             return;

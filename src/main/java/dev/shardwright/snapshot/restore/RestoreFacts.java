@@ -28,7 +28,7 @@ import java.util.Set;
  * @param indices all indices of the cluster
  * @param streams all data streams of the cluster
  * @param aliases all aliases of the cluster
- * @param room the free disk space and the allowed shards; empty if the cluster does not report them
+ * @param capacity the free disk space and the allowed shards; empty if the cluster does not report them
  * @param features the nodes, plugins and policies of the cluster; empty if it does not report them
  */
 record RestoreFacts(
@@ -38,7 +38,7 @@ record RestoreFacts(
         List<IndexDetails> indices,
         List<DataStreamInfo> streams,
         List<AliasInfo> aliases,
-        Optional<Room> room,
+        Optional<Room> capacity,
         Optional<ClusterFeatures> features) {
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
     private static final Set<Problem> HIDDEN = EnumSet.of(Problem.UNAUTHORIZED, Problem.FORBIDDEN, Problem.UNEXPECTED);
@@ -52,7 +52,7 @@ record RestoreFacts(
                 cluster.require(api -> api.indices(List.of())),
                 cluster.ask(DataApi::dataStreams),
                 cluster.ask(DataApi::aliases),
-                cluster.ask(api -> unlessHidden(api.room(), place)),
+                cluster.ask(api -> unlessHidden(api.capacity(), place)),
                 cluster.ask(api -> unlessHidden(api.features(), place)));
     }
 
@@ -61,7 +61,7 @@ record RestoreFacts(
      * known.
      */
     private static Optional<Long> bytes(DataApi api, Place place) {
-        return api.progress(place.repository(), place.snapshot()).asOptional().flatMap(verdict -> switch (verdict) {
+        return api.progress(place.repository(), place.snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
             case Verdict.Granted<Optional<SnapshotProgress>>(var progress) ->
                 progress.map(p -> p.all().bytes());
             case Verdict.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();

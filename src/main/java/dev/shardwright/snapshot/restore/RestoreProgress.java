@@ -32,7 +32,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     /** Elasticsearch begins the details with this text as long as there is no error. */
     private static final String ORIGIN = "restore_source";
     /** At the start many shards wait, because a node restores only a few at a time. */
-    private static final Set<String> ON_THE_WAY = Set.of("no_attempt", "throttled", "fetching_shard_data");
+    private static final Set<String> PENDING_ALLOCATION = Set.of("no_attempt", "throttled", "fetching_shard_data");
 
     /** Reads the current progress. The restore has failed if one of the indices was deleted. */
     static RestoreProgress of(TargetCluster cluster, List<String> indices) {
@@ -43,8 +43,8 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 : new RestoreProgress(shards, allOf(cluster.ask(api -> api.recoveries(indices))));
     }
 
-    private static <T> T allOf(Verdict<T> verdict) {
-        return switch (verdict) {
+    private static <T> T allOf(Verdict<T> outcome) {
+        return switch (outcome) {
             case Verdict.Granted<T>(var value) -> value;
             case Verdict.Refused<T>(var why) -> {
                 if (why.type().equals("index_not_found_exception")) {
@@ -61,7 +61,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     }
 
     boolean isDone() {
-        return primaries().allMatch(p -> isThere(p.copy()));
+        return primaries().allMatch(p -> isActive(p.copy()));
     }
 
     /**
@@ -78,13 +78,13 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                         .map(p -> "shard " + p.copy().shard() + " of " + p.index() + ": "
                                 + p.copy()
                                         .unassigned()
-                                        .map(RestoreProgress::words)
+                                        .map(RestoreProgress::describe)
                                         .orElse("it is not allocated to a node"));
     }
 
     /** An unassigned shard that does not only wait for others, with the reason. */
-    Optional<String> trouble() {
-        return primaries().filter(p -> isInTrouble(p.copy())).findFirst().map(p -> {
+    Optional<String> allocationProblem() {
+        return primaries().filter(p -> hasAllocationProblem(p.copy())).findFirst().map(p -> {
             Unassigned why = p.copy().unassigned().orElseThrow();
             return "shard " + p.copy().shard() + " of " + p.index() + " is unassigned: " + why.reason() + " ("
                     + why.allocation() + ")" + (why.details().isEmpty() ? "" : ": " + why.details());
@@ -93,7 +93,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     ShardProgress shardProgress() {
         int total = (int) primaries().count();
-        int done = (int) primaries().filter(p -> isThere(p.copy())).count();
+        int done = (int) primaries().filter(p -> isActive(p.copy())).count();
         int failed = (int) primaries().filter(p -> isGivenUp(p.copy())).count();
         return new ShardProgress(total, done, failed);
     }
@@ -121,7 +121,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 .map(copy -> new Primary(index.index(), copy)));
     }
 
-    private static boolean isThere(IndexShards.Copy copy) {
+    private static boolean isActive(IndexShards.Copy copy) {
         return copy.state() == ShardCopy.State.STARTED || copy.state() == ShardCopy.State.RELOCATING;
     }
 
@@ -133,14 +133,14 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                         .isPresent();
     }
 
-    private static boolean isInTrouble(IndexShards.Copy copy) {
+    private static boolean hasAllocationProblem(IndexShards.Copy copy) {
         return copy.state() == ShardCopy.State.UNASSIGNED
                 && copy.unassigned()
-                        .filter(u -> !u.reason().endsWith("_RESTORED") || !ON_THE_WAY.contains(u.allocation()))
+                        .filter(u -> !u.reason().endsWith("_RESTORED") || !PENDING_ALLOCATION.contains(u.allocation()))
                         .isPresent();
     }
 
-    private static String words(Unassigned why) {
+    private static String describe(Unassigned why) {
         boolean isExplained = !why.details().isEmpty() && !why.details().startsWith(ORIGIN);
         return isExplained
                 ? why.details()

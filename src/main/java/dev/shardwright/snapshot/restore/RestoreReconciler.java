@@ -88,12 +88,12 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
             Class<S> type, EventSourceContext<Restore> context) {
         return new InformerEventSource<>(
                 InformerConfigurations.on(type, Restore.class)
-                        .withSecondaryToPrimaryMapper(secondary -> restoresBeside(secondary, context))
+                        .withSecondaryToPrimaryMapper(secondary -> affectedRestores(secondary, context))
                         .build(),
                 context);
     }
 
-    private static Set<ResourceID> restoresBeside(HasMetadata secondary, EventSourceContext<Restore> context) {
+    private static Set<ResourceID> affectedRestores(HasMetadata secondary, EventSourceContext<Restore> context) {
         return context.getPrimaryCache()
                 .list(
                         secondary.getMetadata().getNamespace(),

@@ -80,7 +80,7 @@ record RestoreRecord(
     }
 
     /** Whether no setting was changed and no index was closed. */
-    boolean hasNothingToPutBack() {
+    boolean hasNothingToUndo() {
         return closing.isEmpty()
                 && (made == null
                         || made.values().stream().allMatch(m -> m.originals().isEmpty()));

@@ -78,7 +78,7 @@ final class RestoreReport {
                     result.obstacles().getFirst().reason(),
                     result.obstacles().stream().map(Obstacle::message).collect(Collectors.joining("; ")));
         }
-        return dryRun ? dryRun(result.preflight()) : setOut(result.preflight(), result.record());
+        return dryRun ? dryRun(result.preflight()) : aboutToStart(result.preflight(), result.record());
     }
 
     /** The restore is possible, and the spec requests only the check. */
@@ -91,7 +91,7 @@ final class RestoreReport {
     }
 
     /** The restore is about to start. */
-    private RestoreStatus setOut(Preflight preflight, RestoreRecord record) {
+    private RestoreStatus aboutToStart(Preflight preflight, RestoreRecord record) {
         return with(
                 at(Step.Preparing)
                         .preflight(preflight)
@@ -126,10 +126,10 @@ final class RestoreReport {
                 Optional.ofNullable(before.percent()).orElse(0),
                 Pace.percent(shards, copying.byteProgress().orElse(null)));
         String left = Timestamps.parse(before.startedAt())
-                .flatMap(start -> Pace.left(Duration.between(start, now), percent))
+                .flatMap(start -> Pace.timeLeft(Duration.between(start, now), percent))
                 .orElse(null);
         RestoreStatusBuilder progress = at(Step.Restoring)
-                .waitingFor(copying.trouble().orElse(null))
+                .waitingFor(copying.allocationProblem().orElse(null))
                 .percent(percent)
                 .shards(shards)
                 .bytes(copying.byteProgress().orElse(before.bytes()))
@@ -172,7 +172,7 @@ final class RestoreReport {
      */
     RestoreStatus ended(RestoreRecord record, Optional<Counts> expected) {
         String duration = Timestamps.parse(before.startedAt())
-                .map(start -> Pace.words(Duration.between(start, now)))
+                .map(start -> Pace.format(Duration.between(start, now)))
                 .orElse(null);
         RestoreStatusBuilder ended = end().duration(duration);
         if (failed().isPresent()) {

@@ -73,7 +73,7 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                         Set.copyOf(record.targets().values()),
                         record.inTheWay(),
                         TemporarySettings.of(spec.indexSettings()).keySet())
-                .look(cluster);
+                .detect(cluster);
     }
 
     /** Closes the indices that will be overwritten, and no other indices with the same names. */
@@ -81,13 +81,13 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
         for (IndexDetails index : cluster.require(api -> api.indices(List.of()))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
-                granted(cluster.ask(api -> api.close(index.name())), "an index could not be closed: ", "");
+                requireAccepted(cluster.ask(api -> api.close(index.name())), "an index could not be closed: ", "");
             }
         }
     }
 
     private void request() {
-        granted(
+        requireAccepted(
                 cluster.ask(this::request),
                 "Elasticsearch refused the restore, and nothing was restored: ",
                 ". Set spec.includeAliases to false");
@@ -115,8 +115,8 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
     }
 
     /** @param aliases what to do if the request was refused because of an alias */
-    private static void granted(Verdict<Done> verdict, String failure, String aliases) {
-        if (verdict instanceof Verdict.Refused<Done>(var why)) {
+    private static void requireAccepted(Verdict<Done> outcome, String failure, String aliases) {
+        if (outcome instanceof Verdict.Refused<Done>(var why)) {
             if (TEMPORARY.contains(why.type())) {
                 throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
             }

@@ -84,11 +84,11 @@ record RestoreTargets(List<String> names, Map<String, String> targets, List<Stri
     private static void checkNames(Map<String, String> targets, List<String> streams, List<Obstacle> obstacles) {
         Map<String, String> sources = new HashMap<>();
         targets.forEach((source, target) -> {
-            String twin = sources.put(target, source);
-            if (twin != null) {
+            String otherSource = sources.put(target, source);
+            if (otherSource != null) {
                 obstacles.add(new Obstacle(
                         SnapshotReason.InvalidRename,
-                        "spec.rename gives " + twin + " and " + source + " the same name " + target));
+                        "spec.rename gives " + otherSource + " and " + source + " the same name " + target));
             }
         });
         streams.stream()

@@ -96,7 +96,7 @@ record RestoreVerifier(
 
     private static IndexCount asExpected(Counted count) {
         return switch (count) {
-            case Counted.Of(var tally) -> IndexCount.exactly(tally);
+            case Counted.Of(var documentCount) -> IndexCount.exactly(documentCount);
             case Counted.Not(var why) -> IndexCount.uncounted("in the cluster of spec.compareWith: " + why);
         };
     }

@@ -74,7 +74,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         } catch (FailedException e) {
             run.write(report(record).failing(e.reason(), e.getMessage()));
         }
-        putBack(record);
+        undoChanges(record);
         run.write(report(record).ended(record, counts(record)));
     }
 
@@ -86,13 +86,13 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 run.write(report(place).checking());
             }
             checkSpec();
-            PreflightCheck.Result result = look(place);
+            PreflightCheck.Result result = runPreflight(place);
             Instant end = run.now().plus(NODE_STARTS);
             while (result.lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
                 Obstacle why = result.obstacles().getFirst();
                 run.write(report(place).waiting(why.reason(), why.message()));
                 run.sleep(PAUSE);
-                result = look(place);
+                result = runPreflight(place);
             }
             run.write(report(place).checked(result, spec().dryRun()));
         } catch (FailedException e) {
@@ -100,7 +100,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         }
     }
 
-    private PreflightCheck.Result look(Place place) {
+    private PreflightCheck.Result runPreflight(Place place) {
         return PreflightCheck.of(
                 spec(),
                 place,
@@ -117,10 +117,10 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
 
     private void checkSpec() {
         Optional.ofNullable(spec().rename())
-                .flatMap(IndexRenaming::flaw)
-                .or(() -> TemporarySettings.flaw(spec().indexSettings()))
-                .ifPresent(flaw -> {
-                    throw new FailedException(SnapshotReason.InvalidSpec, flaw);
+                .flatMap(IndexRenaming::problem)
+                .or(() -> TemporarySettings.problem(spec().indexSettings()))
+                .ifPresent(problem -> {
+                    throw new FailedException(SnapshotReason.InvalidSpec, problem);
                 });
     }
 
@@ -149,7 +149,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreProgress progress = progress(record);
         while (!progress.isDone()) {
             run.progress(report(record).copying(progress));
-            run.sleep(Pace.poll(status().startedAt(), run.now()));
+            run.sleep(Pace.pollInterval(status().startedAt(), run.now()));
             progress = progress(record);
         }
         run.write(report(record).verifying(progress));
@@ -164,7 +164,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreProgress progress = progress(record);
         if (!progress.isDone()) {
             throw new WaitingException(
-                    SnapshotReason.ShardsMissing, progress.trouble().orElse("a primary shard is not started yet"));
+                    SnapshotReason.ShardsMissing, progress.allocationProblem().orElse("a primary shard is not started yet"));
         }
         Comparison comparison =
                 new RestoreVerifier(run, references, clusters, cluster(record.place()), record).compare(progress);
@@ -177,11 +177,11 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 .differing(
                         comparison.result(stored ? MismatchFile.name(run.resource()) : null),
                         comparison.reason(),
-                        comparison.words()));
+                        comparison.describe()));
     }
 
     /** Sets settings back, and opens indices that were closed but not overwritten. */
-    private void putBack(RestoreRecord record) {
+    private void undoChanges(RestoreRecord record) {
         record.undo().apply(cluster(record.place())).ifPresent(why -> {
             throw new WaitingException(
                     SnapshotReason.Refused, "the index settings could not be set back: " + ErrorText.of(why));

@@ -65,11 +65,11 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
                         Map<DocumentKey, Document> there = new HashMap<>();
                         documents.found().forEach(d -> there.put(d.key(), d));
                         for (Sample sample : should.samples()) {
-                            Match verdict = Match.of(sample, there.get(sample.key()), should.isExact());
-                            compared += verdict == Match.PASSED_OVER ? 0 : 1;
-                            if (verdict.words != null) {
+                            Match outcome = Match.of(sample, there.get(sample.key()), should.isExact());
+                            compared += outcome == Match.PASSED_OVER ? 0 : 1;
+                            if (outcome.description != null) {
                                 differ.add(new Mismatch(
-                                        index, null, null, "document " + sample.id() + " " + verdict.words));
+                                        index, null, null, "document " + sample.id() + " " + outcome.description));
                             }
                         }
                     }
@@ -90,10 +90,10 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
         REWRITTEN("was written again after the restore"),
         MISSING("is missing");
 
-        private final String words;
+        private final String description;
 
-        Match(String words) {
-            this.words = words;
+        Match(String description) {
+            this.description = description;
         }
 
         static Match of(Sample sample, Document document, boolean exact) {

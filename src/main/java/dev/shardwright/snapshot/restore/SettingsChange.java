@@ -20,9 +20,9 @@ import java.util.TreeMap;
  *
  * @param wanted the indices with the required settings, by name; null sets the default
  * @param opening the indices to open, by name
- * @param care how to handle indices with a block
+ * @param scope how to handle indices with a block
  */
-record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> opening, Care care) {
+record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> opening, Care scope) {
     private static final List<String> BLOCKS =
             List.of("index.blocks.read_only", "index.blocks.read_only_allow_delete", "index.blocks.metadata");
     private static final String MISSING = "index_not_found_exception";
@@ -70,8 +70,8 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
 
     private Map<String, Optional<String>> changes(IndexDetails index) {
         RestoredIndex made = wanted.get(index.name());
-        boolean meant = made != null && made.is().isOf(index);
-        if (!meant || (care == Care.SkipBlocked && isBlocked(index))) {
+        boolean isRestored = made != null && made.is().isOf(index);
+        if (!isRestored || (scope == Care.SkipBlocked && isBlocked(index))) {
             return Map.of();
         }
         Map<String, Optional<String>> changes = new TreeMap<>();
@@ -87,8 +87,8 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
         return BLOCKS.stream().anyMatch(b -> "true".equals(index.settings().get(b)));
     }
 
-    private static Optional<ErrorResponse> refusal(Verdict<Done> verdict) {
-        return verdict instanceof Verdict.Refused<Done>(var why) && !why.type().equals(MISSING)
+    private static Optional<ErrorResponse> refusal(Verdict<Done> outcome) {
+        return outcome instanceof Verdict.Refused<Done>(var why) && !why.type().equals(MISSING)
                 ? Optional.of(why)
                 : Optional.empty();
     }

@@ -37,7 +37,7 @@ public final class TemporarySettings {
     }
 
     /** Why the settings are not valid; empty if they are valid. */
-    public static Optional<String> flaw(Map<String, Object> settings) {
+    public static Optional<String> problem(Map<String, Object> settings) {
         for (Map.Entry<String, Object> entry : new TreeMap<>(settings).entrySet()) {
             String key = full(entry.getKey());
             if (FIXED.contains(key) || isFixedGroup(key)) {

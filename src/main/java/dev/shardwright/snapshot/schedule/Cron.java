@@ -67,11 +67,11 @@ final class Cron {
      * The parsed expression, or why it is not valid.
      *
      * @param cron present if there is no flaw
-     * @param flaw the message, with the name of the field and what to do
+     * @param problem the message, with the name of the field and what to do
      */
-    record Reading(Optional<Cron> cron, Optional<String> flaw) {
-        private static Reading flawed(String flaw) {
-            return new Reading(Optional.empty(), Optional.of(flaw));
+    record Reading(Optional<Cron> cron, Optional<String> problem) {
+        private static Reading invalid(String problem) {
+            return new Reading(Optional.empty(), Optional.of(problem));
         }
     }
 
@@ -86,26 +86,26 @@ final class Cron {
         try {
             zone = ZoneId.of(timeZone);
         } catch (DateTimeException e) {
-            return Reading.flawed(
+            return Reading.invalid(
                     "spec.timeZone: " + timeZone + " is not a time zone: use a name such as Europe/Berlin");
         }
         ExecutionTime times;
         try {
             times = ExecutionTime.forCron(PARSER.parse(expression.strip()).validate());
         } catch (IllegalArgumentException e) {
-            return Reading.flawed(field + ": \"" + expression + "\" is not a valid cron expression: use five fields"
+            return Reading.invalid(field + ": \"" + expression + "\" is not a valid cron expression: use five fields"
                     + " (minute hour day month weekday), for example 0 2 * * *, or a macro such as @daily");
         }
         Cron cron = new Cron(times, zone);
-        return cron.nextOnTheWall(ANY_TIME).isPresent()
+        return cron.nextLocalTime(ANY_TIME).isPresent()
                 ? new Reading(Optional.of(cron), Optional.empty())
-                : Reading.flawed(field + ": \"" + expression + "\" matches no date: correct day or month");
+                : Reading.invalid(field + ": \"" + expression + "\" matches no date: correct day or month");
     }
 
     Optional<Instant> next(Instant after) {
-        Optional<LocalDateTime> time = nextOnTheWall(LocalDateTime.ofInstant(after, zone));
+        Optional<LocalDateTime> time = nextLocalTime(LocalDateTime.ofInstant(after, zone));
         while (time.isPresent() && !moment(time.get()).isAfter(after)) {
-            time = time.flatMap(this::nextOnTheWall);
+            time = time.flatMap(this::nextLocalTime);
         }
         return time.map(this::moment);
     }
@@ -116,22 +116,22 @@ final class Cron {
         Optional<LocalDateTime> time =
                 times.lastExecution(clock.atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
         // If an hour occurs twice, all its times are over in the second one, whatever the local time is.
-        Optional<LocalDateTime> later = time.flatMap(this::nextOnTheWall);
+        Optional<LocalDateTime> later = time.flatMap(this::nextLocalTime);
         while (later.isPresent() && !moment(later.get()).isAfter(upTo)) {
             time = later;
-            later = later.flatMap(this::nextOnTheWall);
+            later = later.flatMap(this::nextLocalTime);
         }
         return time.map(this::moment);
     }
 
-    private Optional<LocalDateTime> nextOnTheWall(LocalDateTime after) {
+    private Optional<LocalDateTime> nextLocalTime(LocalDateTime after) {
         return times.nextExecution(after.atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
     }
 
-    private Instant moment(LocalDateTime onTheWall) {
-        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(onTheWall);
+    private Instant moment(LocalDateTime localTime) {
+        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(localTime);
         return offsets.isEmpty()
-                ? zone.getRules().getTransition(onTheWall).getInstant()
-                : onTheWall.toInstant(offsets.getFirst());
+                ? zone.getRules().getTransition(localTime).getInstant()
+                : localTime.toInstant(offsets.getFirst());
     }
 }

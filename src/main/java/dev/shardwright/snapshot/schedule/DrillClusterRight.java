@@ -28,7 +28,7 @@ final class DrillClusterRight {
     private record Answer(boolean given, Instant until) {}
 
     /** False if the drills of a schedule need the permission and the operator does not have it. */
-    boolean suffices(SnapshotSchedule schedule, Instant now) {
+    boolean isSufficient(SnapshotSchedule schedule, Instant now) {
         if (schedule.getSpec().drill() == null || schedule.getSpec().drill().throwAwayCluster() == null) {
             return true;
         }

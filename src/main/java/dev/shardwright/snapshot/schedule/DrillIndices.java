@@ -68,7 +68,7 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
         if (named.isEmpty()) {
             return new Found(List.of(), List.of(), List.of());
         }
-        return judge(
+        return evaluate(
                 named,
                 cluster.ask(api -> api.dataStreams()),
                 cluster.require(api -> api.recoveries(named)),
@@ -82,7 +82,7 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
      * @param streams all data streams
      * @param content the drill's snapshot; empty if it was deleted
      */
-    private Found judge(
+    private Found evaluate(
             List<String> named,
             List<DataStreamInfo> streams,
             List<ShardRecovery> recoveries,

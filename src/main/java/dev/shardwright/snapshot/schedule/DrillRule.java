@@ -29,7 +29,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
         Optional<Change> cleanup = cleanup(view);
         boolean isOpen = cluster.isOpen()
                 || cleanup.isPresent()
-                || view.drills().stream().anyMatch(DrillRun::isUnderWay);
+                || view.drills().stream().anyMatch(DrillRun::isInProgress);
         DrillRule next = cron.flatMap(c -> times.due(c, now))
                 .map(due -> decide(view, times, due.at(), isOpen))
                 .orElse(new DrillRule(times, Optional.empty()));
@@ -38,21 +38,21 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 cluster.change()
                         .or(() -> cleanup.filter(deletion -> !isRestoring(view)))
                         .or(next::change)
-                        .or(() -> isOpen ? Optional.empty() : tidying(view)));
+                        .or(() -> isOpen ? Optional.empty() : deleteOldDrill(view)));
     }
 
     private static DrillRule decide(ScheduleView view, RecordedTimes times, Instant due, boolean isOpen) {
         String name = RunName.restore(view.name(), due);
-        Optional<String> objection = objection(view, name, isOpen);
-        return objection.isPresent()
-                ? new DrillRule(times.skipped(name, due, objection.get()), Optional.empty())
+        Optional<String> blocker = blocker(view, name, isOpen);
+        return blocker.isPresent()
+                ? new DrillRule(times.skipped(name, due, blocker.get()), Optional.empty())
                 : new DrillRule(
                         times,
                         view.newestGood()
                                 .map(run -> new Change.Create(DrillRun.create(view.schedule(), run.name(), due))));
     }
 
-    private static Optional<String> objection(ScheduleView view, String name, boolean isOpen) {
+    private static Optional<String> blocker(ScheduleView view, String name, boolean isOpen) {
         if (isOpen) {
             return Optional.of("the previous drill has not ended, or what it created is not deleted yet");
         }
@@ -96,7 +96,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 .findFirst();
     }
 
-    private static Optional<Change> tidying(ScheduleView view) {
+    private static Optional<Change> deleteOldDrill(ScheduleView view) {
         return view.drills().stream()
                 .filter(drill -> drill.endedAt().isPresent() && !drill.restore().isMarkedForDeletion())
                 .skip(KEPT)

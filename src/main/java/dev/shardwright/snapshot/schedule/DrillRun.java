@@ -40,7 +40,7 @@ record DrillRun(Restore restore, Instant due) {
     private static final String SAME = "$1";
 
     /** The reasons for a successful Restore with a comparison of the documents. */
-    private static final Set<SnapshotReason> PROOFS = Set.of(SnapshotReason.Verified, SnapshotReason.PartlyVerified);
+    private static final Set<SnapshotReason> VERIFIED = Set.of(SnapshotReason.Verified, SnapshotReason.PartlyVerified);
 
     /** A cluster with one pool may not meet the requirements of these settings. */
     private static final List<String> PLACEMENT = List.of(
@@ -99,7 +99,7 @@ record DrillRun(Restore restore, Instant due) {
         return status().flatMap(s -> Timestamps.parse(s.finishedAt()));
     }
 
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return endedAt().isEmpty() && !restore.isMarkedForDeletion();
     }
 
@@ -109,13 +109,13 @@ record DrillRun(Restore restore, Instant due) {
     }
 
     /** Whether all documents were counted and their number is as expected. */
-    boolean isProof() {
+    boolean isVerified() {
         return endedAt().isPresent()
                 && restore.getSpec().verification() != Verification.None
                 && !restore.getSpec().dryRun()
                 && succeeded()
                         .filter(c ->
-                                "True".equals(c.getStatus()) && PROOFS.stream().anyMatch(reason -> reason.isOf(c)))
+                                "True".equals(c.getStatus()) && VERIFIED.stream().anyMatch(reason -> reason.isOf(c)))
                         .isPresent();
     }
 

@@ -78,7 +78,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
 
     @Override
     public boolean mayDrill(SnapshotSchedule schedule) {
-        return right.suffices(schedule, clock.instant());
+        return right.isSufficient(schedule, clock.instant());
     }
 
     @Override

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  * @param drills the times of drills; empty if there are none or they are not valid
  * @param maxAge the highest age of successful snapshots; empty if there is no limit
  * @param isRetentionClear whether the retention is valid; otherwise nothing is deleted
- * @param flaws the messages about invalid fields
+ * @param problems the messages about invalid fields
  */
 record ParsedSchedule(
         Optional<Cron> runs,
         Optional<Cron> drills,
         Optional<Duration> maxAge,
         boolean isRetentionClear,
-        List<String> flaws) {
+        List<String> problems) {
     private static final Pattern AGE = Pattern.compile("([1-9][0-9]{0,5})([hdw])");
 
     static ParsedSchedule of(SnapshotScheduleSpec spec) {
@@ -40,7 +40,7 @@ record ParsedSchedule(
                 drills.flatMap(Cron.Reading::cron),
                 maxAge,
                 unclear.isEmpty(),
-                Stream.of(runs.flaw(), drills.flatMap(Cron.Reading::flaw), unclear)
+                Stream.of(runs.problem(), drills.flatMap(Cron.Reading::problem), unclear)
                         .flatMap(Optional::stream)
                         .distinct()
                         .toList());

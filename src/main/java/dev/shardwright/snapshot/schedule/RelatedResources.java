@@ -141,7 +141,7 @@ final class RelatedResources {
         return new InformerEventSource<>(
                 InformerConfigurations.on(kind, SnapshotSchedule.class, RelatedResources::withoutStatus)
                         .withName(kind.getSimpleName())
-                        .withSecondaryToPrimaryMapper(object -> concerned(kind.cast(object), concerns, context))
+                        .withSecondaryToPrimaryMapper(object -> affected(kind.cast(object), concerns, context))
                         .withOnUpdateFilter((after, before) -> kind != ElasticCluster.class || isOther(after, before))
                         .build(),
                 context);
@@ -162,7 +162,7 @@ final class RelatedResources {
                         after.getMetadata().getUid(), before.getMetadata().getUid());
     }
 
-    private static <T extends HasMetadata> Set<ResourceID> concerned(
+    private static <T extends HasMetadata> Set<ResourceID> affected(
             T object, BiPredicate<SnapshotSchedule, T> concerns, EventSourceContext<SnapshotSchedule> context) {
         return context.getPrimaryCache()
                 .list(object.getMetadata().getNamespace(), schedule -> concerns.test(schedule, object))

@@ -28,12 +28,12 @@ record RepositoryState(boolean isReady, SnapshotReason reason, String message) {
         if (repository.getSpec().readOnly()) {
             return not(SnapshotReason.RepositoryReadOnly, name, " is read-only: use one that is not read-only");
         }
-        return Readiness.objection(repository)
+        return Readiness.blocker(repository)
                 .map(why -> new RepositoryState(false, SnapshotReason.RepositoryNotReady, why))
                 .orElse(READY);
     }
 
-    private static RepositoryState not(SnapshotReason reason, String name, String words) {
-        return new RepositoryState(false, reason, "SnapshotRepository " + name + words);
+    private static RepositoryState not(SnapshotReason reason, String name, String message) {
+        return new RepositoryState(false, reason, "SnapshotRepository " + name + message);
     }
 }

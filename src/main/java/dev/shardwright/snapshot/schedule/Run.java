@@ -80,7 +80,7 @@ record Run(Snapshot snapshot, Instant due) {
         return status().flatMap(s -> Timestamps.parse(s.finishedAt()));
     }
 
-    Verdict verdict() {
+    Verdict outcome() {
         if (endedAt().isEmpty() || !isReadable()) {
             return Verdict.UNKNOWN;
         }
@@ -92,18 +92,18 @@ record Run(Snapshot snapshot, Instant due) {
     }
 
     /** Whether the run is in progress. A Snapshot that is being deleted is not, because it is cancelled. */
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return endedAt().isEmpty() && !snapshot.isMarkedForDeletion();
     }
 
     /** Whether it was successful and is kept. */
     boolean isGood() {
-        return verdict() == Verdict.GOOD && isKept();
+        return outcome() == Verdict.GOOD && isKept();
     }
 
     /** Whether it was not successful and is kept. */
     boolean isBad() {
-        return (verdict() == Verdict.PARTIAL || verdict() == Verdict.FAILED) && isKept();
+        return (outcome() == Verdict.PARTIAL || outcome() == Verdict.FAILED) && isKept();
     }
 
     private boolean isKept() {

@@ -34,10 +34,10 @@ record RunRule(RecordedTimes times, Optional<Change> change) {
 
     private static RunRule decide(ScheduleView view, RecordedTimes times, RecordedTimes.Due due, Instant now) {
         String name = RunName.snapshot(view.name(), due.at());
-        Optional<String> objection = objection(view, name, due.at(), now);
-        if (objection.isPresent()) {
+        Optional<String> blocker = blocker(view, name, due.at(), now);
+        if (blocker.isPresent()) {
             String more = due.skipped() == 0 ? "" : "; " + count(due.skipped()) + " earlier runs were skipped too";
-            return new RunRule(times.skipped(name, due.at(), objection.get() + more), Optional.empty());
+            return new RunRule(times.skipped(name, due.at(), blocker.get() + more), Optional.empty());
         }
         return due.before()
                 .map(last -> new RunRule(
@@ -46,7 +46,7 @@ record RunRule(RecordedTimes times, Optional<Change> change) {
                 .orElse(new RunRule(times, Optional.of(new Change.Create(Run.create(view.schedule(), due.at())))));
     }
 
-    private static Optional<String> objection(ScheduleView view, String name, Instant due, Instant now) {
+    private static Optional<String> blocker(ScheduleView view, String name, Instant due, Instant now) {
         SnapshotScheduleSpec spec = view.schedule().getSpec();
         if (view.isTaken(name)) {
             return Optional.of("a Snapshot of this name exists that this schedule did not create");
@@ -56,12 +56,12 @@ record RunRule(RecordedTimes times, Optional<Change> change) {
             return Optional.of("it would start " + late.toSeconds() + " s late, but spec.startingDeadlineSeconds is "
                     + spec.startingDeadlineSeconds());
         }
-        List<Run> underWay = view.runs().stream().filter(Run::isUnderWay).toList();
+        List<Run> inProgress = view.runs().stream().filter(Run::isInProgress).toList();
         int allowed = spec.concurrencyPolicy() == ConcurrencyPolicy.Allow ? AT_ONCE : 1;
-        return underWay.size() < allowed
+        return inProgress.size() < allowed
                 ? Optional.empty()
-                : Optional.of(underWay.getFirst().name() + " has not ended: "
-                        + underWay.getFirst().message());
+                : Optional.of(inProgress.getFirst().name() + " has not ended: "
+                        + inProgress.getFirst().message());
     }
 
     private static String late(int number) {

@@ -48,9 +48,9 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 success.orElse(null),
                 failure.orElse(null),
                 runs.skipped().orElse(null),
-                newer(ended(DrillRun::isProof), before.map(SnapshotScheduleStatus::lastProof))
+                newer(ended(DrillRun::isVerified), before.map(SnapshotScheduleStatus::lastProof))
                         .orElse(null),
-                newer(ended(drill -> !drill.isProof()), drills.skipped()).orElse(null),
+                newer(ended(drill -> !drill.isVerified()), drills.skipped()).orElse(null),
                 text(drills.last()),
                 before.map(SnapshotScheduleStatus::clearedDrill).orElse(null),
                 text(nextRun),
@@ -86,8 +86,8 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
     }
 
     private State ready(Optional<Instant> nextRun) {
-        if (!spec.flaws().isEmpty()) {
-            return new State("False", SnapshotReason.InvalidSchedule, String.join("; ", spec.flaws()));
+        if (!spec.problems().isEmpty()) {
+            return new State("False", SnapshotReason.InvalidSchedule, String.join("; ", spec.problems()));
         }
         Optional<Instant> ahead = runs.last().filter(last -> last.isAfter(now.plus(SKEW)));
         if (ahead.isPresent()) {
@@ -128,12 +128,12 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                     SnapshotReason.InvalidSchedule,
                     "spec.schedule or spec.timeZone is not valid: no snapshots are taken");
         }
-        Optional<Run> underWay = view.runs().stream().filter(Run::isUnderWay).findFirst();
-        if (underWay.isPresent() && !view.repositoryState().isReady()) {
+        Optional<Run> inProgress = view.runs().stream().filter(Run::isInProgress).findFirst();
+        if (inProgress.isPresent() && !view.repositoryState().isReady()) {
             return new State(
                     "False",
                     view.repositoryState().reason(),
-                    underWay.get().name() + " cannot continue: "
+                    inProgress.get().name() + " cannot continue: "
                             + view.repositoryState().message());
         }
         Optional<Result> last = Stream.of(
@@ -147,7 +147,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                         "False",
                         SnapshotReason.NoRunYet,
                         "no run has ended yet: there is no snapshot that you could restore"));
-        return underWay.filter(run ->
+        return inProgress.filter(run ->
                         last.filter(result -> result.due().isAfter(run.due())).isEmpty())
                 .map(run -> new State(
                         state.status(),

@@ -33,7 +33,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
 
     static TemporaryCluster of(ScheduleView view) {
         Optional<DrillRun> drill = view.drills().stream()
-                .filter(d -> d.prefix().isEmpty() && d.isUnderWay())
+                .filter(d -> d.prefix().isEmpty() && d.isInProgress())
                 .findFirst();
         if (drill.isPresent()) {
             // Missing objects are not created again after the start: the Restore then fails.

@@ -32,7 +32,7 @@ public record Expressions(List<String> list) {
                 String out = expression.substring(1);
                 in = in && Stream.concat(Stream.of(name), aliases.stream()).noneMatch(n -> Wildcards.match(out, n));
             } else {
-                in = in || brings(expression, name, hidden) || aliases.contains(expression);
+                in = in || selects(expression, name, hidden) || aliases.contains(expression);
             }
         }
         return in;
@@ -43,7 +43,7 @@ public record Expressions(List<String> list) {
         return list.stream().filter(e -> !e.startsWith("-") && !isPattern(e));
     }
 
-    private static boolean brings(String expression, String name, boolean hidden) {
+    private static boolean selects(String expression, String name, boolean hidden) {
         boolean reaches = !hidden || !isPattern(expression) || expression.startsWith(".");
         return reaches && Wildcards.match(expression, name);
     }

@@ -31,9 +31,9 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
         return Verdict.then(
                 api.indices(List.of()),
                 indices -> Verdict.then(
-                        Verdict.granted(api.dataStreams()),
+                        Verdict.accepted(api.dataStreams()),
                         streams -> Verdict.map(
-                                Verdict.granted(hasFeatures(api, indices)),
+                                Verdict.accepted(hasFeatures(api, indices)),
                                 features -> of(wanted, indices, streams, features))));
     }
 

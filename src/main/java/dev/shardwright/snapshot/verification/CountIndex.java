@@ -30,8 +30,8 @@ public record CountIndex(String name, int shards, Moment moment) {
         return whole(
                 api,
                 before -> with(refreshedCount(api), documents -> switch (moment) {
-                    case Before -> Reply.answer(tally(documents, before));
-                    case After -> whole(api, after -> Reply.answer(tally(documents, after)));
+                    case Before -> Reply.answer(count(documents, before));
+                    case After -> whole(api, after -> Reply.answer(count(documents, after)));
                 }));
     }
 
@@ -42,7 +42,7 @@ public record CountIndex(String name, int shards, Moment moment) {
                 .orElseGet(() -> Reply.answer(new Counted.Not("at least one primary shard is missing"))));
     }
 
-    private static Counted tally(long documents, IndexOperations operations) {
+    private static Counted count(long documents, IndexOperations operations) {
         return new Counted.Of(new Tally(operations.uuid(), documents, operations.operations()));
     }
 

@@ -46,8 +46,8 @@ public record IndexCount(
         this(uuid, shards, before, operations, lowest, highest, uncounted, samples, null);
     }
 
-    public static IndexCount before(int shards, Tally tally) {
-        return new IndexCount(tally.uuid(), shards, tally.documents(), tally.operations(), null, null, null, null);
+    public static IndexCount before(int shards, Tally count) {
+        return new IndexCount(count.uuid(), shards, count.documents(), count.operations(), null, null, null, null);
     }
 
     /** An index that cannot be counted. */
@@ -61,14 +61,14 @@ public record IndexCount(
     }
 
     /** The exact count of an index without writes. */
-    public static IndexCount exactly(Tally tally) {
+    public static IndexCount exactly(Tally count) {
         return new IndexCount(
-                tally.uuid(),
+                count.uuid(),
                 null,
-                tally.documents(),
-                tally.operations(),
-                tally.documents(),
-                tally.documents(),
+                count.documents(),
+                count.operations(),
+                count.documents(),
+                count.documents(),
                 null,
                 null);
     }
@@ -104,15 +104,15 @@ public record IndexCount(
      * (all - w)} documents. So twice the number is at least the sum of both. The highest number is calculated in the
      * same way.
      */
-    public IndexCount after(Tally tally) {
+    public IndexCount after(Tally count) {
         if (uncounted != null) {
             return this;
         }
-        long between = tally.operations() - operations;
-        if (!tally.uuid().equals(uuid) || between < 0) {
+        long between = count.operations() - operations;
+        if (!count.uuid().equals(uuid) || between < 0) {
             return without("the index was deleted and created again while the snapshot was taken");
         }
-        if (Math.abs(tally.documents() - before) > between) {
+        if (Math.abs(count.documents() - before) > between) {
             return without("the counts before and after the snapshot contradict each other");
         }
         return new IndexCount(
@@ -120,8 +120,8 @@ public record IndexCount(
                 shards,
                 before,
                 operations,
-                Math.max(0, Math.ceilDiv(before + tally.documents() - between, 2)),
-                Math.floorDiv(before + tally.documents() + between, 2),
+                Math.max(0, Math.ceilDiv(before + count.documents() - between, 2)),
+                Math.floorDiv(before + count.documents() + between, 2),
                 null,
                 samples,
                 origin);

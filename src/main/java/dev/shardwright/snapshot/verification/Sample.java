@@ -41,8 +41,8 @@ public record Sample(String id, String routing, long seqNo, long term, String ha
     /** Reads documents of an index; empty if the cluster refuses it. */
     public static Reply<Optional<List<Sample>>> read(DataApi api, String index, int size) {
         return api.sample(index, size)
-                .then(verdict -> Reply.answer(
-                        switch (verdict) {
+                .then(outcome -> Reply.answer(
+                        switch (outcome) {
                             case Verdict.Refused<List<Document>> refused -> Optional.empty();
                             case Verdict.Granted<List<Document>>(var documents) ->
                                 Optional.of(documents.stream()

@@ -24,7 +24,7 @@ public class NoKubernetes implements KubernetesApi {
     }
 
     @Override
-    public void rehearse(HasMetadata object) {
+    public void dryRun(HasMetadata object) {
         throw unexpected("rehearse");
     }
 

@@ -34,14 +34,14 @@ class UpToDateCacheTest {
         ConfigMap first = revision("es-data-1");
         ConfigMap second = revision("es-data-2");
         settled.remember(DesiredObject.of(ConfigMap.class, first), "digest", first);
-        assertThat(settled.isSo(DesiredObject.of(ConfigMap.class, first), first))
+        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, first), first))
                 .isTrue();
-        assertThat(settled.isSo(DesiredObject.of(ConfigMap.class, second), "digest", second))
+        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, second), "digest", second))
                 .isFalse();
         settled.remember(DesiredObject.of(ConfigMap.class, second), "digest", second);
-        assertThat(settled.isSo(DesiredObject.of(ConfigMap.class, second), second))
+        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, second), second))
                 .isTrue();
-        assertThat(settled.isSo(DesiredObject.of(ConfigMap.class, first), first))
+        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, first), first))
                 .isFalse();
     }
 
@@ -59,13 +59,13 @@ class UpToDateCacheTest {
         ConfigMap bare = seen("ns", "es");
         bare.getMetadata().setLabels(Map.of());
         settled.remember(wanted("ns", "es"), "digest", bare);
-        assertThat(settled.isSo(wanted("ns", "es"), bare)).isFalse();
+        assertThat(settled.isUpToDate(wanted("ns", "es"), bare)).isFalse();
         assertThat(isSo("ns", "es")).isFalse();
     }
 
     private boolean isSo(String namespace, String cluster) {
-        boolean so = settled.isSo(wanted(namespace, cluster), seen(namespace, cluster));
-        assertThat(settled.isSo(wanted(namespace, cluster), "digest", seen(namespace, cluster)))
+        boolean so = settled.isUpToDate(wanted(namespace, cluster), seen(namespace, cluster));
+        assertThat(settled.isUpToDate(wanted(namespace, cluster), "digest", seen(namespace, cluster)))
                 .isEqualTo(so);
         return so;
     }

@@ -44,7 +44,7 @@ class AutoscaledSizesTest {
     void whatTheUserWroteIsNotTouched() {
         Scaled scaled = Scaled.three().recorded("data", 5, "4Gi").with("maxStorage: 9Gi");
         ElasticCluster asked = scaled.asked();
-        ElasticCluster sized = AutoscaledSizes.in(asked, scaled.see());
+        ElasticCluster sized = AutoscaledSizes.applyTo(asked, scaled.see());
         assertThat(sized.getSpec().totalReplicas()).isEqualTo(8);
         assertThat(asked.getSpec()).isEqualTo(scaled.asked().getSpec());
         assertThat(asked.getSpec().totalReplicas()).isEqualTo(6);
@@ -55,7 +55,7 @@ class AutoscaledSizesTest {
     @Test
     void clusterWithoutAutoscalingIsTheVeryOneThatWasAskedFor() {
         ElasticCluster cluster = Fixtures.cluster();
-        assertThat(AutoscaledSizes.in(cluster, World.settled(cluster).see())).isEqualTo(cluster);
+        assertThat(AutoscaledSizes.applyTo(cluster, World.settled(cluster).see())).isEqualTo(cluster);
     }
 
     @Test
@@ -80,8 +80,8 @@ class AutoscaledSizesTest {
     @Test
     void recordedVolumesGrow() {
         Scaled scaled = Scaled.three().recorded("data", 3, "2Gi").with("maxStorage: 9Gi");
-        assertThat(scaled.plan().effects()).hasSize(3).allSatisfy(e -> assertThat(((KubernetesAction.ShapeClaim) e)
-                        .shaped()
+        assertThat(scaled.plan().actions()).hasSize(3).allSatisfy(e -> assertThat(((KubernetesAction.ShapeClaim) e)
+                        .desired()
                         .getSpec()
                         .getResources()
                         .getRequests())
@@ -107,7 +107,7 @@ class AutoscaledSizesTest {
     void withoutARecordASleepingStatefulSetTellsWhatItHad() {
         Scaled scaled = Scaled.three().unrecorded().scene(s -> s.wants("master 3 master", "data 1 data")
                 .statefulSets(set -> {
-                    set.getMetadata().setAnnotations(Map.of(Labels.ASLEEP, "3"));
+                    set.getMetadata().setAnnotations(Map.of(Labels.HIBERNATED_REPLICAS, "3"));
                     set.getSpec().setReplicas(0);
                 }));
         assertThat(scaled.pool("data").replicas()).isEqualTo(3);
@@ -125,9 +125,9 @@ class AutoscaledSizesTest {
             kept.claim("data", i, Optional.of(Fixtures.UUID));
         }
         kept.claim("data", 4, Optional.empty());
-        assertThat(AutoscaledSizes.in(asked, kept.see()).getSpec().pool("data").orElseThrow())
+        assertThat(AutoscaledSizes.applyTo(asked, kept.see()).getSpec().pool("data").orElseThrow())
                 .returns(4, p -> p.replicas());
-        assertThat(AutoscaledSizes.in(asked, new World(asked).see())
+        assertThat(AutoscaledSizes.applyTo(asked, new World(asked).see())
                         .getSpec()
                         .pool("data")
                         .orElseThrow())

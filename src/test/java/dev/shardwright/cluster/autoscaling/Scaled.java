@@ -143,7 +143,7 @@ final class Scaled {
 
     /** The cluster in the sizes that hold now. */
     ElasticCluster sized() {
-        return AutoscaledSizes.in(asked(), see());
+        return AutoscaledSizes.applyTo(asked(), see());
     }
 
     NodePool pool(String name) {

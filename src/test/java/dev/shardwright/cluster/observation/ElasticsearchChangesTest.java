@@ -114,7 +114,7 @@ class ElasticsearchChangesTest {
         fake.failures.clear();
         time.pass(SECOND);
         assertThat(details()).isPresent();
-        assertThat(facts().trouble()).isEmpty();
+        assertThat(facts().pollFailure()).isEmpty();
     }
 
     @Test
@@ -192,14 +192,14 @@ class ElasticsearchChangesTest {
         request(List.of(new ClearVotingExclusions(Set.of(ours), List.of())));
         time.pass(Duration.ZERO);
         assertThat(fake.count("clear")).isZero();
-        assertThat(facts().stepTrouble().orElseThrow().message())
+        assertThat(facts().stepFailure().orElseThrow().message())
                 .isEqualTo(
                         "Clearing voting exclusions failed: another client has just excluded x from voting. This exclusion is kept.");
 
         request(List.of(new ClearVotingExclusions(Set.of(ours, theirs), List.of("x"))));
         time.pass(SECOND);
         assertThat(fake.names()).containsSubsequence("clear", "exclude");
-        assertThat(facts().stepTrouble()).isEmpty();
+        assertThat(facts().stepFailure()).isEmpty();
     }
 
     @Test
@@ -218,17 +218,17 @@ class ElasticsearchChangesTest {
         request(List.of(new ExcludeFromVoting("m-0"), new Drain(Set.of())));
         time.pass(Duration.ZERO);
         assertThat(fake.count("drain")).isZero();
-        StepTrouble trouble = facts().stepTrouble().orElseThrow();
+        StepTrouble trouble = facts().stepFailure().orElseThrow();
         assertThat(trouble.message()).isEqualTo("Excluding from voting: m-0 failed: exclude was refused.");
         assertThat(trouble.at()).isEqualTo(time.instant());
         assertThat(details()).as("the facts are read all the same").isPresent();
         time.pass(SECOND.multipliedBy(10));
-        assertThat(facts().stepTrouble()).contains(trouble);
+        assertThat(facts().stepFailure()).contains(trouble);
 
         fake.failures.clear();
         request(DRAIN);
         time.pass(Duration.ZERO);
-        assertThat(facts().stepTrouble()).isEmpty();
+        assertThat(facts().stepFailure()).isEmpty();
     }
 
     @Test
@@ -254,7 +254,7 @@ class ElasticsearchChangesTest {
         assertThat(fake.requests).isEmpty();
         request(DRAIN);
         time.pass(Duration.ZERO);
-        assertThat(facts().stepTrouble()).isPresent();
+        assertThat(facts().stepFailure()).isPresent();
         assertThat(news).hasSize(1);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
@@ -277,7 +277,7 @@ class ElasticsearchChangesTest {
         });
         request(DRAIN);
         time.pass(Duration.ZERO);
-        assertThat(facts().stepTrouble().orElseThrow().message()).contains("IllegalStateException");
+        assertThat(facts().stepFailure().orElseThrow().message()).contains("IllegalStateException");
         assertThat(details()).isPresent();
     }
 

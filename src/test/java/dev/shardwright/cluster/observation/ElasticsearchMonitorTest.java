@@ -176,14 +176,14 @@ class ElasticsearchMonitorTest {
         assertThat(fresh(STEADY_AGE)).isEmpty();
         ElasticsearchFacts facts = monitor.facts(ES);
         assertThat(facts.known()).isPresent();
-        assertThat(facts.trouble().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
+        assertThat(facts.pollFailure().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
 
         fake.failure = Optional.of(Problem.UNREACHABLE);
         time.pass(Duration.ofSeconds(20));
         facts = monitor.facts(ES);
-        assertThat(facts.trouble().orElseThrow().problem()).isEqualTo(Problem.UNREACHABLE);
-        assertThat(facts.trouble().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
-        assertThat(facts.trouble().orElseThrow().at()).isEqualTo(before.plusSeconds(30));
+        assertThat(facts.pollFailure().orElseThrow().problem()).isEqualTo(Problem.UNREACHABLE);
+        assertThat(facts.pollFailure().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
+        assertThat(facts.pollFailure().orElseThrow().at()).isEqualTo(before.plusSeconds(30));
         assertThat(fake.requests).as("one try each ten seconds").hasSize(3);
 
         fake.failure = Optional.empty();
@@ -223,7 +223,7 @@ class ElasticsearchMonitorTest {
         fake.failure = Optional.of(Problem.NO_ENDPOINT);
         monitor.watch(ES, NOBODY, Interest.ACTIVE);
         time.pass(Duration.ZERO);
-        assertThat(monitor.facts(ES).trouble().orElseThrow().problem()).isEqualTo(Problem.NO_ENDPOINT);
+        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(Problem.NO_ENDPOINT);
         assertThat(news).containsExactly(ES);
         fake.requests.clear();
         time.pass(Duration.ofMinutes(5));
@@ -280,7 +280,7 @@ class ElasticsearchMonitorTest {
         fake.healthName = "another";
         time.pass(Duration.ofSeconds(10));
         assertThat(fresh(STEADY_AGE)).isEmpty();
-        assertThat(monitor.facts(ES).trouble().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
+        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
     }
 
     @Test
@@ -288,7 +288,7 @@ class ElasticsearchMonitorTest {
         settle();
         fake.bug = Optional.of(new IllegalStateException("bug"));
         time.pass(Duration.ofSeconds(20));
-        assertThat(monitor.facts(ES).trouble().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
+        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
         fake.bug = Optional.empty();
         time.pass(Duration.ofSeconds(10));
         assertThat(fresh(Duration.ofSeconds(1))).isPresent();

@@ -46,9 +46,9 @@ class ClaimPlannerTest {
     }
 
     private static List<PersistentVolumeClaim> shaped(Scene scene) {
-        return scene.plan().effects().stream()
+        return scene.plan().actions().stream()
                 .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).shaped())
+                .map(e -> ((KubernetesAction.ShapeClaim) e).desired())
                 .toList();
     }
 
@@ -121,7 +121,7 @@ class ClaimPlannerTest {
 
     @Test
     void settledClusterWritesNothing() {
-        assertThat(scene().plan().effects()).isEmpty();
+        assertThat(scene().plan().actions()).isEmpty();
         assertThat(scene().plan().elasticsearchSteps()).isEmpty();
         assertThat(scene().plan().isSettled()).isTrue();
     }

@@ -93,7 +93,7 @@ class DeletedVolumesTest {
             assertThat(problem.reason()).isEqualTo(ConditionReason.DataWouldBeLost);
             assertThat(problem.message()).startsWith("spec.hibernate: the volume claims of es-data-1 were deleted");
         });
-        assertThat(scene.plan().isAsleep()).isFalse();
+        assertThat(scene.plan().isHibernated()).isFalse();
     }
 
     @Test

@@ -63,7 +63,7 @@ class GeneralRulesTest {
                     assertThat(n.blockedBy()).contains(NodeRule.Stalled);
                     assertThat(n.message()).contains("there is no Secret mine");
                 });
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
     }
 
     static Stream<Arguments> unknowns() {
@@ -122,7 +122,7 @@ class GeneralRulesTest {
                 .filteredOn(n -> n.intent() == Intent.Remove || n.intent() == Intent.Restart)
                 .isNotEmpty()
                 .allSatisfy(n -> assertThat(n.blockedBy()).isPresent());
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
         assertThat(plan.elasticsearchSteps()).isEmpty();
         plan.pools().forEach(p -> assertThat(p.replicas()).isEqualTo((int)
                 plan.nodes().stream().filter(n -> n.pool().equals(p.name())).count()));
@@ -136,7 +136,7 @@ class GeneralRulesTest {
         assertThat(creation().wantsWith(paused).holds("es-data-2")).contains(NodeRule.Paused);
         Plan plan = removal().wantsWith(paused).plan();
         assertThat(plan.elasticsearchSteps()).isEmpty();
-        assertThat(plan.effects()).isEmpty();
+        assertThat(plan.actions()).isEmpty();
         assertThat(plan.mayAct()).isFalse();
         assertThat(removal().wantsWith(paused).sizes()).containsEntry("data", 3);
     }

@@ -278,13 +278,13 @@ class KubernetesActionPlannerTest {
     }
 
     private static List<KubernetesAction> effects(ElasticCluster of, World world) {
-        return Planner.plan(of, world.see(), NOW).effects();
+        return Planner.plan(of, world.see(), NOW).actions();
     }
 
     private List<String> labelled(World world) {
         return effects(cluster, world).stream()
                 .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).shaped().getMetadata())
+                .map(e -> ((KubernetesAction.ShapeClaim) e).desired().getMetadata())
                 .filter(m -> m.getLabels().get(Labels.CLUSTER_UUID).equals(Labels.uuidAsLabel(UUID)))
                 .map(ObjectMeta::getName)
                 .toList();

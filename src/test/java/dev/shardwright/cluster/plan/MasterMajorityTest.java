@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** When it is certain that the masters cannot elect one of them, when it is not known yet, and when there is no doubt. */
 class MasterMajorityTest {
-    private static final Duration LONG = MasterMajority.PATIENCE.plusSeconds(1);
+    private static final Duration LONG = MasterMajority.GRACE_PERIOD.plusSeconds(1);
 
     private final ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
     private final World world = new World(cluster).statefulSets();
@@ -65,7 +65,7 @@ class MasterMajorityTest {
     @Test
     void masterThatStartsSlowly() {
         lostBut(p -> p.reports("present", "none")
-                .runningSince(NOW.minus(MasterMajority.PATIENCE).plusSeconds(1).toString()));
+                .runningSince(NOW.minus(MasterMajority.GRACE_PERIOD).plusSeconds(1).toString()));
     }
 
     @Test
@@ -92,7 +92,7 @@ class MasterMajorityTest {
 
     @Test
     void electionThatIsNotDueYet() {
-        facts = trouble(Problem.NO_MASTER, MasterMajority.PATIENCE.minusSeconds(1));
+        facts = trouble(Problem.NO_MASTER, MasterMajority.GRACE_PERIOD.minusSeconds(1));
         master(0, true, p -> p.reports("present", "none").running());
         notYetKnown("the election");
     }

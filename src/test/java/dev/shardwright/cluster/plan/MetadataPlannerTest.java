@@ -21,7 +21,7 @@ class MetadataPlannerTest {
     }
 
     private static List<KubernetesAction.ChangeMetadata> changes(Scene scene) {
-        return scene.plan().effects().stream()
+        return scene.plan().actions().stream()
                 .filter(KubernetesAction.ChangeMetadata.class::isInstance)
                 .map(KubernetesAction.ChangeMetadata.class::cast)
                 .toList();

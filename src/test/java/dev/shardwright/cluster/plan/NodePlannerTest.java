@@ -62,7 +62,7 @@ class NodePlannerTest {
             assertThat(n.state()).isEqualTo(State.Member);
             assertThat(n.message()).isEmpty();
         });
-        assertThat(plan.effects()).isEmpty();
+        assertThat(plan.actions()).isEmpty();
         assertThat(plan.isSettled()).isTrue();
         assertThat(plan.evictionsAllowed()).contains(true);
     }
@@ -77,7 +77,7 @@ class NodePlannerTest {
         assertThat(node(plan, "es-data-1").intent()).isEqualTo(Intent.Remove);
         assertThat(node(plan, "es-data-1").blockedBy()).contains(NodeRule.ClusterStateUnknown);
         assertThat(node(plan, "es-data-1").message()).contains("reading shards and voting configuration");
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
         assertThat(plan.elasticsearchSteps()).isEmpty();
     }
 
@@ -111,7 +111,7 @@ class NodePlannerTest {
                     .containsExactly(7);
             assertThat(node(plan, "es-data-6").intent()).isEqualTo(Intent.Remove);
             assertThat(plan.nodes()).extracting(NodePlan::node).doesNotHaveDuplicates();
-            assertThat(plan.effects()).isEmpty();
+            assertThat(plan.actions()).isEmpty();
         }
     }
 
@@ -127,7 +127,7 @@ class NodePlannerTest {
         Plan plan = plan(fewer, world);
         assertThat(node(plan, "es-data-1").intent()).isEqualTo(Intent.Remove);
         assertThat(node(plan, "es-data-1").blockedBy()).isPresent();
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
     }
 
     /** What is on its volume can be moved away only when it runs once more. */
@@ -143,7 +143,7 @@ class NodePlannerTest {
                     .facts(Fixtures.green(List.of("es-master-0")));
             Plan plan = plan(fewer, world);
             assertThat(node(plan, "es-data-1").intent()).isEqualTo(Intent.Remove);
-            assertThat(plan.effects().stream().anyMatch(KubernetesAction.ReplacePod.class::isInstance))
+            assertThat(plan.actions().stream().anyMatch(KubernetesAction.ReplacePod.class::isInstance))
                     .as("a pod of revision %s", revision)
                     .isEqualTo(!revision.isEmpty());
         }
@@ -161,7 +161,7 @@ class NodePlannerTest {
             assertThat(n.intent()).isEqualTo(Intent.Restart);
             assertThat(n.blockedBy()).contains(NodeRule.ClusterStateUnknown);
         });
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
     }
 
     @Test
@@ -320,13 +320,13 @@ class NodePlannerTest {
         ElasticCluster paused = Fixtures.formed(Fixtures.clusterWith("paused: true"));
         Plan whilePaused = plan(paused, brokenDataNode(paused));
         assertThat(node(whilePaused, "es-data-0").blockedBy()).contains(NodeRule.Paused);
-        assertThat(whilePaused.effects()).isEmpty();
+        assertThat(whilePaused.actions()).isEmpty();
         assertThat(whilePaused.mayAct()).isFalse();
 
         ElasticCluster wrong = Fixtures.formed(Fixtures.clusterWith("config: {cluster.name: other}"));
         Plan whileStalled = plan(wrong, brokenDataNode(wrong));
         assertThat(node(whileStalled, "es-data-0").blockedBy()).contains(NodeRule.Stalled);
-        assertThat(whileStalled.effects()).isEmpty();
+        assertThat(whileStalled.actions()).isEmpty();
         assertThat(whileStalled.mayAct()).isFalse();
     }
 
@@ -389,7 +389,7 @@ class NodePlannerTest {
                             n -> n.intent() == Intent.Remove && n.blockedBy().isEmpty())
                     .as("only what never was a part of the cluster goes without Elasticsearch's word")
                     .allMatch(n -> n.view().idle() && n.view().member().isEmpty());
-            plan.effects().stream()
+            plan.actions().stream()
                     .filter(KubernetesAction.ReplacePod.class::isInstance)
                     .map(e -> ((KubernetesAction.ReplacePod) e).pod())
                     .filter(pod -> !StuckPods.runsNothing(pod, Fixtures.NOW))

@@ -168,7 +168,7 @@ class PlannerInvariantsTest {
         assertThat(plan.nodes()).as(where).extracting(NodePlan::node).doesNotHaveDuplicates();
         Set<String> restart = names(
                 plan.nodes().stream().filter(n -> n.intent() == Intent.Restart).toList());
-        plan.effects().stream()
+        plan.actions().stream()
                 .filter(KubernetesAction.ReplacePod.class::isInstance)
                 .map(e -> ((KubernetesAction.ReplacePod) e).pod())
                 .filter(pod -> !StuckPods.runsNothing(pod, Fixtures.NOW))

@@ -163,16 +163,16 @@ class PoolSizesTest {
     }
 
     private static boolean dropped(Scene scene) {
-        return scene.plan().effects().stream().anyMatch(KubernetesAction.DropStatefulSet.class::isInstance);
+        return scene.plan().actions().stream().anyMatch(KubernetesAction.DropStatefulSet.class::isInstance);
     }
 
     @Test
     void sleepTakesAllPodsAndRemembersTheirNumber() {
         Plan plan = Scene.running(MASTERS, DATA).wantsWith("hibernate: true").plan();
         assertThat(plan.pools()).extracting(PoolTarget::replicas).containsExactly(0, 0);
-        assertThat(plan.pools()).extracting(PoolTarget::asleep).containsExactly(Optional.of(3), Optional.of(2));
+        assertThat(plan.pools()).extracting(PoolTarget::hibernatedReplicas).containsExactly(Optional.of(3), Optional.of(2));
         assertThat(plan.elasticsearchSteps()).as("nothing is drained").isEmpty();
-        assertThat(plan.effects()).isEmpty();
+        assertThat(plan.actions()).isEmpty();
     }
 
     @Test
@@ -182,7 +182,7 @@ class PoolSizesTest {
             assertThat(n.intent()).isEqualTo(Intent.Keep);
             assertThat(n.message()).contains("spec.hibernate is true");
         });
-        assertThat(plan.pools()).extracting(PoolTarget::asleep).containsExactly(Optional.of(3), Optional.of(2));
+        assertThat(plan.pools()).extracting(PoolTarget::hibernatedReplicas).containsExactly(Optional.of(3), Optional.of(2));
         assertThat(dropped(asleep().wantsWith("hibernate: true"))).isFalse();
     }
 
@@ -192,7 +192,7 @@ class PoolSizesTest {
                 .statefulSets(s -> {
                     s.getMetadata()
                             .getAnnotations()
-                            .put(Labels.ASLEEP, String.valueOf(s.getSpec().getReplicas()));
+                            .put(Labels.HIBERNATED_REPLICAS, String.valueOf(s.getSpec().getReplicas()));
                     s.getSpec().setReplicas(0);
                     s.getStatus().setReplicas(0);
                 });
@@ -206,7 +206,7 @@ class PoolSizesTest {
     void clusterWakesAsItWas() {
         Plan plan = asleep().plan();
         assertThat(plan.pools()).extracting(PoolTarget::replicas).containsExactly(3, 2);
-        assertThat(plan.pools()).extracting(PoolTarget::asleep).containsOnly(Optional.empty());
+        assertThat(plan.pools()).extracting(PoolTarget::hibernatedReplicas).containsOnly(Optional.empty());
         assertThat(plan.nodes()).allSatisfy(n -> {
             assertThat(n.intent()).isEqualTo(Intent.Create);
             assertThat(n.blockedBy()).isEmpty();

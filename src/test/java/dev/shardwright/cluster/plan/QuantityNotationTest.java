@@ -39,7 +39,7 @@ class QuantityNotationTest {
     void revisionOfAnEarlierOperatorStays() {
         ElasticCluster cluster = Fixtures.clusterOfPool("resources: {limits: {memory: 2048Mi}}");
         World world = World.settled(cluster);
-        ElasticCluster same = QuantityNotation.in(cluster, world.see());
+        ElasticCluster same = QuantityNotation.normalize(cluster, world.see());
         assertThat(digest(same))
                 .isEqualTo(digest(cluster))
                 .isNotEqualTo(revision("resources: {limits: {memory: 2Gi}}"));
@@ -48,7 +48,7 @@ class QuantityNotationTest {
     /** The revision of a new pool. */
     private static String revision(String poolFields) {
         ElasticCluster cluster = Fixtures.clusterOfPool(poolFields);
-        return digest(QuantityNotation.in(cluster, new World(cluster).see()));
+        return digest(QuantityNotation.normalize(cluster, new World(cluster).see()));
     }
 
     private static String digest(ElasticCluster cluster) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SecureSettingsReloadTest {
     private static final SecureSettingsChange JUST_NOW = new SecureSettingsChange(3, Fixtures.NOW.minusSeconds(1));
     private static final SecureSettingsChange EARLIER =
-            new SecureSettingsChange(3, Fixtures.NOW.minus(SecureSettingsReload.PATIENCE));
+            new SecureSettingsChange(3, Fixtures.NOW.minus(SecureSettingsReload.GRACE_PERIOD));
 
     private static Scene scene(SecureSettingsChange change) {
         return Scene.running("master 3 master", "data 2 data")

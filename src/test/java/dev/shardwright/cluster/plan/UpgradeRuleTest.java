@@ -40,7 +40,7 @@ class UpgradeRuleTest {
     private static String obstacle(Plan plan) {
         assertThat(plan.mayAct()).isFalse();
         assertThat(plan.problems()).extracting(Problem::reason).containsExactly(ConditionReason.UpgradeBlocked);
-        assertThat(plan.effects()).isEmpty();
+        assertThat(plan.actions()).isEmpty();
         return plan.problems().getFirst().message();
     }
 
@@ -111,7 +111,7 @@ class UpgradeRuleTest {
         String larger = Fixtures.SPEC.replace("8.19.21", "9.5.3").replace("1Gi", "2Gi");
         Plan plan = Planner.plan(Fixtures.formed(Fixtures.cluster(larger)), world.see(), NOW);
         assertThat(plan.mayAct()).isFalse();
-        assertThat(plan.effects()).hasSize(5).allMatch(KubernetesAction.ShapeClaim.class::isInstance);
+        assertThat(plan.actions()).hasSize(5).allMatch(KubernetesAction.ShapeClaim.class::isInstance);
     }
 
     private static UpgradeReading failing(Duration lasting) {
@@ -191,7 +191,7 @@ class UpgradeRuleTest {
 
     private static UpgradeFacts reporting(Issue... issues) {
         return new UpgradeFacts(
-                List.of(ANCIENT), Fixtures.upgradeFacts().room(), new Deprecations.Reported(List.of(issues)));
+                List.of(ANCIENT), Fixtures.upgradeFacts().capacity(), new Deprecations.Reported(List.of(issues)));
     }
 
     @Test
@@ -210,7 +210,7 @@ class UpgradeRuleTest {
     void reportsAboutSettingsOfNodesCountOnlyIfTheSpecHasThem() {
         UpgradeFacts facts = new UpgradeFacts(
                 List.of(),
-                Fixtures.upgradeFacts().room(),
+                Fixtures.upgradeFacts().capacity(),
                 new Deprecations.Reported(List.of(
                         new Issue("node_settings", Optional.empty(), "Setting [a.b] is deprecated", "Remove it"))));
         Optional<UpgradeReading> reading = Optional.of(Fixtures.read(NOW, facts));

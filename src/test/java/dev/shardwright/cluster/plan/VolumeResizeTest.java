@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A file system that grows only when it is mounted again gets one new pod, by the rules of every restart. */
 class VolumeResizeTest {
     private static final String PENDING = "FileSystemResizePending";
-    private static final Instant LONG_AGO = Fixtures.NOW.minus(VolumeResize.PATIENCE);
+    private static final Instant LONG_AGO = Fixtures.NOW.minus(VolumeResize.GRACE_PERIOD);
 
     private static Scene scene() {
         return Scene.running("master 3 master", "data 3 data").says(a -> a.shards("x/0: es-data-0 es-data-1"));
@@ -117,6 +117,6 @@ class VolumeResizeTest {
         World world = World.settled(Fixtures.formed(Fixtures.cluster()))
                 .changeClaim("es-data-0", c -> condition(c, PENDING, "True", since.toString()));
         world.see().pods().forEach(change);
-        return VolumeResize.lookAgain(world.see(), Fixtures.NOW);
+        return VolumeResize.recheckAfter(world.see(), Fixtures.NOW);
     }
 }

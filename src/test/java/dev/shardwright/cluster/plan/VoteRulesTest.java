@@ -221,7 +221,7 @@ class VoteRulesTest {
     void exclusionsThatNobodyMarkedAreLeftAlone() {
         Scene scene = Scene.running("master 3 master", DATA).says(a -> a.excluded("es-master-2"));
         assertThat(scene.steps()).isEmpty();
-        assertThat(scene.plan().effects()).isEmpty();
+        assertThat(scene.plan().actions()).isEmpty();
     }
 
     /** One that was made by id has no name, and could not be put back. */

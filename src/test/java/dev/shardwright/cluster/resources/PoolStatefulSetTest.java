@@ -27,15 +27,15 @@ class PoolStatefulSetTest {
     void sleepingOneRemembersHowManyItHad() {
         StatefulSet sleeping = data(cluster, 0, Optional.of(7));
         assertThat(sleeping.getSpec().getReplicas()).isZero();
-        assertThat(PoolStatefulSet.asleep(sleeping)).contains(7);
-        assertThat(PoolStatefulSet.asleep(awake)).isEmpty();
+        assertThat(PoolStatefulSet.hibernatedReplicas(sleeping)).contains(7);
+        assertThat(PoolStatefulSet.hibernatedReplicas(awake)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-1", "many", "99999"})
     void numberThatIsNoneIsNotRemembered(String number) {
-        awake.getMetadata().getAnnotations().put(Labels.ASLEEP, number);
-        assertThat(PoolStatefulSet.asleep(awake)).isEmpty();
+        awake.getMetadata().getAnnotations().put(Labels.HIBERNATED_REPLICAS, number);
+        assertThat(PoolStatefulSet.hibernatedReplicas(awake)).isEmpty();
     }
 
     @Test

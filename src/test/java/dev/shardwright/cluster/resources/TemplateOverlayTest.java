@@ -39,7 +39,7 @@ class TemplateOverlayTest {
     void listsThatAreNullAddNothing() {
         String lists =
                 "{spec: {initContainers: null, containers: [{name: helper, image: busybox, env: null}], volumes: null}}";
-        assertThat(TemplateOverlay.flaw(map(lists))).isEmpty();
+        assertThat(TemplateOverlay.problem(map(lists))).isEmpty();
         assertThat(merge(lists).getSpec().getInitContainers())
                 .isEqualTo(BASE.getSpec().getInitContainers());
     }
@@ -164,7 +164,7 @@ class TemplateOverlayTest {
 
     @Test
     void amountThatIsNullIsNamed() {
-        assertThat(TemplateOverlay.flaw(map("{spec: {containers: [{name: x, resources: {limits: {cpu: null}}}]}}")))
+        assertThat(TemplateOverlay.problem(map("{spec: {containers: [{name: x, resources: {limits: {cpu: null}}}]}}")))
                 .hasValueSatisfying(flaw -> assertThat(flaw).contains("cpu: null is not a quantity"));
     }
 
@@ -181,17 +181,17 @@ class TemplateOverlayTest {
                 "{spec: {containers: [{name: elasticsearch, resources: {limits: {memory: {a: b}}}}]}}",
                 "{metadata: {labels: [a]}}",
                 "{metadata: []}")) {
-            assertThat(TemplateOverlay.flaw(map(bad))).as(bad).hasValueSatisfying(f -> assertThat(f)
+            assertThat(TemplateOverlay.problem(map(bad))).as(bad).hasValueSatisfying(f -> assertThat(f)
                     .contains("at podTemplate."));
         }
     }
 
     @Test
     void badQuantityIsNamedWithItsContainer() {
-        assertThat(TemplateOverlay.flaw(
+        assertThat(TemplateOverlay.problem(
                         map("{spec: {containers: [{name: sidecar, resources: {limits: {cpu: much}}}]}}")))
                 .hasValueSatisfying(f -> assertThat(f).contains("sidecar", "cpu", "much"));
-        assertThat(TemplateOverlay.flaw(
+        assertThat(TemplateOverlay.problem(
                         map("{spec: {containers: [{name: sidecar, resources: {limits: {cpu: 500m, memory: 2Gi}}}]}}")))
                 .isEmpty();
     }

@@ -166,7 +166,7 @@ class CredentialsKeeperTest {
     void badUserIsRefusedWithoutTellingASecret(String name, String password) {
         specify("auth: {users: [{secretName: u}]}");
         user("u", Map.of("username", name, "password", password, "roles", "reader"));
-        assertThat(keep().flaws()).singleElement().satisfies(f -> assertThat(f.message())
+        assertThat(keep().problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .startsWith("spec.auth: Secret u: ")
                 .doesNotContain("password1", text("es-elastic-user", "password"), "$2a$"));
         assertThat(byName(keep())).as("the files stay as they are").doesNotContainKey("es-file-realm");
@@ -176,7 +176,7 @@ class CredentialsKeeperTest {
     void tooLongPasswordIsRefusedWithoutTellingIt() {
         specify("auth: {users: [{secretName: u}]}");
         user("u", Map.of("username", "a", "password", "p".repeat(73), "roles", "reader"));
-        assertThat(keep().flaws())
+        assertThat(keep().problems())
                 .singleElement()
                 .satisfies(f -> assertThat(f.message()).contains("Secret u").doesNotContain("ppp"));
     }
@@ -240,7 +240,7 @@ class CredentialsKeeperTest {
         Secret before = stored.get(Names.probeUser("es"));
         cluster = Fixtures.cluster();
 
-        Map<String, Secret> now = byName(keeper.keep(
+        Map<String, Secret> now = byName(keeper.reconcile(
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),

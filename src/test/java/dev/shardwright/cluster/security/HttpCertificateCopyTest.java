@@ -35,7 +35,7 @@ class HttpCertificateCopyTest {
         assertThat(store.text("es-http-certs", "ca.crt")).contains(USERS.certificatePem());
         assertThat(now.pinnedCertificate()).contains(ONE.certificatePem());
         assertThat(now.trustedCertificates()).first().isEqualTo(USERS.certificatePem());
-        assertThat(now.flaws()).isEmpty();
+        assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).isEmpty();
         assertThat(now.certificates())
                 .contains(new CertificateStatus(
@@ -106,7 +106,7 @@ class HttpCertificateCopyTest {
             store.user("mine", texts);
         }
         Credentials now = store.keep();
-        assertThat(now.flaws()).singleElement().satisfies(f -> {
+        assertThat(now.problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(reason);
             assertThat(f.message()).contains("spec.http.tls.secretName", "mine").doesNotContain("PRIVATE");
         });
@@ -127,7 +127,7 @@ class HttpCertificateCopyTest {
         store.user("es-http-certs", Map.of("tls.crt", "<html>", "tls.key", "k"));
         store.own.put("es-http-certs", store.users.remove("es-http-certs"));
         store.specify("http: {tls: {secretName: mine}}");
-        assertThat(store.keep().flaws()).hasSize(1);
+        assertThat(store.keep().problems()).hasSize(1);
     }
 
     @Test
@@ -144,7 +144,7 @@ class HttpCertificateCopyTest {
 
     private void saysAndKeeps(Map<String, Secret> before, ConditionReason reason, String words) {
         Credentials now = store.pass();
-        assertThat(now.flaws()).isEmpty();
+        assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).singleElement().satisfies(w -> {
             assertThat(w.reason()).isEqualTo(reason);
             assertThat(w.message())

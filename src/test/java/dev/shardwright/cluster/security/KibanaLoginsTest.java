@@ -119,7 +119,7 @@ class KibanaLoginsTest {
         login(
                 kibana,
                 Map.of("username", "elastic", "password", "mine", "previous-username", ONE, "previous-password", "é"));
-        assertThat(store.pass().flaws()).isEmpty();
+        assertThat(store.pass().problems()).isEmpty();
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).doesNotContain("kibana_system");
     }
 
@@ -127,7 +127,7 @@ class KibanaLoginsTest {
     void namesOfTheseUsersAreReserved() {
         store.specify("auth: {users: [{secretName: mine}]}");
         store.user("mine", Map.of("username", ONE, "password", "mine-mine", "roles", "superuser"));
-        assertThat(store.keep().flaws()).singleElement().satisfies(flaw -> assertThat(flaw.message())
+        assertThat(store.keep().problems()).singleElement().satisfies(flaw -> assertThat(flaw.message())
                 .contains("Secret mine", "reserved", "use another name"));
     }
 

@@ -38,7 +38,7 @@ class SecretsOfPeopleTest {
     @DisplayName("F1 a password with a line break or in base64 twice is refused by name")
     void passwordThatNobodyCanTypeIsNamed(String password) {
         user("app\n", password);
-        assertThat(store.pass().flaws()).singleElement().satisfies(f -> {
+        assertThat(store.pass().problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(ConditionReason.InvalidSpec);
             assertThat(f.message())
                     .startsWith("spec.auth: Secret u: the password ")
@@ -51,7 +51,7 @@ class SecretsOfPeopleTest {
     @ValueSource(strings = {"secret-7", "p w", "SGVsbG8gd29ybGQh", "abcdefgh", "AAAAAAAAAAAAAAAA", "pass="})
     void passwordThatOnlyLooksOddIsTaken(String password) {
         user("app\n", password);
-        assertThat(store.pass().flaws()).isEmpty();
+        assertThat(store.pass().problems()).isEmpty();
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).contains("reader:app\n");
     }
 
@@ -64,7 +64,7 @@ class SecretsOfPeopleTest {
         Map<String, String> files = new HashMap<>(realm.getData());
         files.put("users", twice("app:" + hash + "\n"));
         realm.setData(files);
-        assertThat(store.pass().flaws()).isEmpty();
+        assertThat(store.pass().problems()).isEmpty();
         String line = store.text("es-file-realm", "users")
                 .orElseThrow()
                 .lines()
@@ -109,7 +109,7 @@ class SecretsOfPeopleTest {
     void fileThatIsEncodedTwiceIsNamed() {
         store.specify("secureSettings: [{secretName: a}]");
         store.user("a", Map.of("gcs.client.default.credentials_file", twice("{\"type\": \"service_account\"}")));
-        assertThat(store.pass().flaws()).singleElement().satisfies(f -> assertThat(f.message())
+        assertThat(store.pass().problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .contains("gcs.client.default.credentials_file", "Secret a", "base64 twice"));
     }
 
@@ -146,7 +146,7 @@ class SecretsOfPeopleTest {
                         "cert-manager.io/certificate-name", "search", "cert-manager.io/issuer-kind", "ClusterIssuer"));
         store.users.put("search-tls", secret);
         Credentials now = store.pass();
-        assertThat(now.flaws()).isEmpty();
+        assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).isEmpty();
         assertThat(now.pinnedCertificate()).contains(texts.get("tls.crt"));
         assertThat(store.text("es-http-certs", "ca.crt").isPresent()).isEqualTo(authority.equals("present"));
@@ -160,7 +160,7 @@ class SecretsOfPeopleTest {
         store.specify(
                 "http: {tls: {subjectAltNames: [search.example.org, '*.eu.example.org', 203.0.113.7, '2001:db8::1',"
                         + " localhost]}}");
-        assertThat(store.pass().flaws()).isEmpty();
+        assertThat(store.pass().problems()).isEmpty();
         String second = store.text("es-http-certs", "tls.crt").orElseThrow();
         assertThat(CertificateInfo.parse(second)).hasValueSatisfying(info -> {
             assertThat(info.dnsNames()).contains("search.example.org", "*.eu.example.org", "es-http.ns.svc");
@@ -181,7 +181,7 @@ class SecretsOfPeopleTest {
     void nameThatIsNoneIsRefused(String name) {
         store.cluster = Fixtures.clusterWith("http: {tls: {subjectAltNames: ['" + name + "', good.example.org]}}");
         Credentials now = store.pass();
-        assertThat(now.flaws()).singleElement().satisfies(f -> assertThat(f.message())
+        assertThat(now.problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .startsWith("spec.http.tls.subjectAltNames: " + name + " is"));
         assertThat(CertificateInfo.parse(store.text("es-http-certs", "tls.crt").orElseThrow()))
                 .hasValueSatisfying(info ->

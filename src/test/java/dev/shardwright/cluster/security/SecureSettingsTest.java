@@ -117,7 +117,7 @@ class SecureSettingsTest {
         Secret before = store.own.get(NAME);
         store.user("b", Map.of(key, "secret-value", "x.y", "changed"));
         Credentials now = store.pass();
-        assertThat(now.flaws()).singleElement().satisfies(f -> {
+        assertThat(now.problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(ConditionReason.InvalidSpec);
             assertThat(f.message())
                     .startsWith("spec.secureSettings: ")
@@ -139,7 +139,7 @@ class SecureSettingsTest {
                         .addToData("bootstrap.password", "eA==")
                         .build());
         store.user("b", Map.of("x.y", "two", "x.Z-1_2", "three", "bootstrap.password", "x"));
-        assertThat(store.pass().flaws()).isEmpty();
+        assertThat(store.pass().problems()).isEmpty();
         generationIs(1);
     }
 
@@ -148,7 +148,7 @@ class SecureSettingsTest {
         both();
         store.user("b", Map.of("s3.client.default.access_key", "other"));
         Credentials now = store.keep();
-        assertThat(now.flaws()).singleElement().satisfies(f -> assertThat(f.message())
+        assertThat(now.problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .contains("s3.client.default.access_key", "Secret a", "Secret b")
                 .doesNotContain("other"));
         assertThat(now.secureSettingsGeneration()).isEmpty();
@@ -160,7 +160,7 @@ class SecureSettingsTest {
         both();
         Secret good = store.users.get("b");
         lose(how);
-        assertThat(store.keep().flaws()).singleElement().satisfies(f -> {
+        assertThat(store.keep().problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(ConditionReason.SecretMissing);
             assertThat(f.message()).startsWith("spec.secureSettings: ").contains(words);
         });
@@ -170,7 +170,7 @@ class SecureSettingsTest {
         lose(how);
         store.user("a", Map.of("s3.client.default.access_key", "changed"));
         Credentials now = store.pass();
-        assertThat(now.flaws()).isEmpty();
+        assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).singleElement().satisfies(w -> {
             assertThat(w.reason()).isEqualTo(ConditionReason.SecureSettingsMissing);
             assertThat(w.message()).contains(words, "nodes keep the entries");
@@ -351,7 +351,7 @@ class SecureSettingsTest {
     }
 
     private void generationIs(int expected) {
-        List<Problem> flaws = store.keep().flaws();
+        List<Problem> flaws = store.keep().problems();
         assertThat(flaws).isEmpty();
         assertThat(store.pass().secureSettingsGeneration()).hasValue(expected);
         assertThat(store.own.get(NAME).getMetadata().getAnnotations())

@@ -41,7 +41,7 @@ final class Store {
             Map<String, Secret> stored,
             Map<String, Secret> users,
             Instant now) {
-        return keeper.keep(
+        return keeper.reconcile(
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
@@ -67,7 +67,7 @@ final class Store {
     }
 
     Credentials keep() {
-        return keeper.keep(
+        return keeper.reconcile(
                 cluster,
                 name -> Optional.ofNullable(own.get(name)),
                 name -> Optional.ofNullable(users.get(name)),

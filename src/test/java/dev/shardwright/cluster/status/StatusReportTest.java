@@ -69,7 +69,7 @@ class StatusReportTest {
                 .offer(MASTERS)
                 .pod(Pods.of(fresh, "master", 0).running().build())
                 .facts(new ElasticsearchFacts(
-                        Optional.empty(), Fixtures.trouble(Problem.NO_MASTER).trouble()));
+                        Optional.empty(), Fixtures.trouble(Problem.NO_MASTER).pollFailure()));
         ElasticClusterStatus status = status(fresh, world);
         is(status, "Ready", "False", "NotFormed");
         is(status, "Bootstrapped", "False", "Forming");
@@ -166,7 +166,7 @@ class StatusReportTest {
                                 known.details()))));
         is(status, "Ready", "False", "StateNotRecovered");
         assertThat(condition(status, "Ready").getMessage()).contains("is recovering the cluster state");
-        assertThat(EventReport.turned(List.of(), status.conditions()))
+        assertThat(EventReport.changedConditions(List.of(), status.conditions()))
                 .extracting(Condition::getReason)
                 .doesNotContain("StateNotRecovered", "HealthRed");
     }

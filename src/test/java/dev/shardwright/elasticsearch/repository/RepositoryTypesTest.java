@@ -116,7 +116,7 @@ class RepositoryTypesTest {
         for (String key : keys.split(" ", -1)) {
             secret.put(key, "x");
         }
-        assertThat(type(repository("azure: {container: c}")).flaw(secret).isEmpty())
+        assertThat(type(repository("azure: {container: c}")).problem(secret).isEmpty())
                 .isEqualTo(valid);
     }
 
@@ -126,7 +126,7 @@ class RepositoryTypesTest {
     void s3NeedsBothKeysWithAValue(String access, String secret, boolean valid) {
         Map<String, String> data = new TreeMap<>(Map.of("access_key", access));
         Optional.ofNullable(secret).ifPresent(value -> data.put("secret_key", value));
-        assertThat(type(repository("s3: {bucket: b}")).flaw(data).isEmpty()).isEqualTo(valid);
+        assertThat(type(repository("s3: {bucket: b}")).problem(data).isEmpty()).isEqualTo(valid);
     }
 
     /** Elasticsearch does not start if it cannot read the key. */
@@ -148,10 +148,10 @@ class RepositoryTypesTest {
         account.remove(missing);
         String text = missing.equals("json") ? "access_key=1" : new JsonMapper().writeValueAsString(account);
         Map<String, String> secret = missing.equals("all") ? Map.of() : Map.of("credentials_file", text);
-        assertThat(type(repository("gcs: {bucket: b}")).flaw(secret).isEmpty()).isEqualTo(missing.isEmpty());
+        assertThat(type(repository("gcs: {bucket: b}")).problem(secret).isEmpty()).isEqualTo(missing.isEmpty());
         account.put("private_key", pem.replaceFirst("M", "-"));
         assertThat(type(repository("gcs: {bucket: b}"))
-                        .flaw(Map.of("credentials_file", new JsonMapper().writeValueAsString(account))))
+                        .problem(Map.of("credentials_file", new JsonMapper().writeValueAsString(account))))
                 .isPresent();
     }
 }

@@ -23,7 +23,7 @@ class SettingsRuleTest {
                 "kibana.index | 8.19.21 | any more"
             })
     void refusesWithTheWayOut(String setting, String version, String message) {
-        assertThat(SettingsRule.flaw("spec.config", List.of("a.b", setting), ElasticVersion.parse(version)))
+        assertThat(SettingsRule.problem("spec.config", List.of("a.b", setting), ElasticVersion.parse(version)))
                 .hasValueSatisfying(flaw ->
                         assertThat(flaw.message()).startsWith("spec.config: ").contains(message));
     }
@@ -37,7 +37,7 @@ class SettingsRuleTest {
         "xpack.encryptedSavedObjects.keyRotation.decryptionOnlyKeys, 9.5.0"
     })
     void allowsTheRest(String setting, String version) {
-        assertThat(SettingsRule.flaw("spec.config", List.of(setting), ElasticVersion.parse(version)))
+        assertThat(SettingsRule.problem("spec.config", List.of(setting), ElasticVersion.parse(version)))
                 .isEmpty();
     }
 
@@ -52,16 +52,16 @@ class SettingsRuleTest {
                                 "kibana",
                                 "env",
                                 List.of(Map.of("name", "ELASTICSEARCH_HOSTS", "value", "http://elsewhere:9200"))))));
-        assertThat(PodTemplateRule.flaw(template)).hasValueSatisfying(flaw -> assertThat(flaw.message())
+        assertThat(PodTemplateRule.problem(template)).hasValueSatisfying(flaw -> assertThat(flaw.message())
                 .contains("ELASTICSEARCH_HOSTS overrides `elasticsearch.hosts`", "Remove it"));
     }
 
     @Test
     void malformedTemplateAndOwnLabelsAreRefused() {
-        assertThat(PodTemplateRule.flaw(Map.of("spec", "no object"))).isPresent();
-        assertThat(PodTemplateRule.flaw(Map.of("metadata", Map.of("labels", Map.of("shardwright.dev/kibana", "x")))))
+        assertThat(PodTemplateRule.problem(Map.of("spec", "no object"))).isPresent();
+        assertThat(PodTemplateRule.problem(Map.of("metadata", Map.of("labels", Map.of("shardwright.dev/kibana", "x")))))
                 .hasValueSatisfying(flaw -> assertThat(flaw.message()).contains("`shardwright.dev/kibana`"));
-        assertThat(PodTemplateRule.flaw(Map.of("metadata", Map.of("labels", Map.of("team", "x")))))
+        assertThat(PodTemplateRule.problem(Map.of("metadata", Map.of("labels", Map.of("team", "x")))))
                 .isEmpty();
     }
 }

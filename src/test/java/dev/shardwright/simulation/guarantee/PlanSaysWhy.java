@@ -34,7 +34,7 @@ final class PlanSaysWhy implements Guarantee {
     }
 
     private static boolean isReplaced(NodePlan node, Plan plan) {
-        return plan.effects().stream()
+        return plan.actions().stream()
                 .anyMatch(e -> e instanceof KubernetesAction.ReplacePod replace
                         && replace.pod().getMetadata().getName().equals(node.node()));
     }

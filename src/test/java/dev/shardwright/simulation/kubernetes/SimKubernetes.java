@@ -63,7 +63,7 @@ public final class SimKubernetes implements KubernetesApi {
     }
 
     @Override
-    public void rehearse(HasMetadata object) {
+    public void dryRun(HasMetadata object) {
         interruptions.before("rehearse " + ApiFault.name(object));
         serverSide.check(object);
     }

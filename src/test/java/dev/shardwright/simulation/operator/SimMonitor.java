@@ -121,13 +121,13 @@ final class SimMonitor implements ElasticsearchSteps {
 
     private void take(ElasticsearchStep step) {
         interruptions.between("take " + step);
-        if (step.take(api) instanceof Reply.Failure) {
+        if (step.execute(api) instanceof Reply.Failure) {
             steps.clear();
         }
         clock.after(
                 chance.between(5, 200),
                 () -> operator.alive(this, () -> {
-                    readings.distrust();
+                    readings.invalidate();
                     begin();
                 }));
     }
@@ -139,7 +139,7 @@ final class SimMonitor implements ElasticsearchSteps {
             clock.after(
                     TIME_OUT,
                     () -> operator.alive(this, () -> {
-                        readings.distrust();
+                        readings.invalidate();
                         publish(troubled(Problem.TIMED_OUT), asked);
                     }));
             return;
@@ -178,7 +178,7 @@ final class SimMonitor implements ElasticsearchSteps {
 
     private ElasticsearchFacts troubled(Problem problem) {
         Instant now = clock.instant();
-        Instant since = facts.trouble().map(Trouble::since).orElse(now);
+        Instant since = facts.pollFailure().map(Trouble::since).orElse(now);
         return new ElasticsearchFacts(facts.known(), Optional.of(new Trouble(problem, "simulated", since, now)));
     }
 }

@@ -241,7 +241,7 @@ public final class SimOperator {
                     RunningNode.toAsk(result.seen().pods()).stream()
                             .map(p -> p.getMetadata().getName())
                             .toList(),
-                    result.interest());
+                    result.pollMode());
         }
     }
 

@@ -49,7 +49,7 @@ class ClusterResolverTest {
 
     private static Target found(Lookup lookup) {
         assertThat(lookup).isInstanceOf(Lookup.Found.class);
-        return ((Lookup.Found) lookup).site().target();
+        return ((Lookup.Found) lookup).endpoint().target();
     }
 
     @Test

@@ -57,8 +57,8 @@ class ErrorTextTest {
                 new Trust.Public(),
                 "");
         ClusterResolver.Lookup site = new ClusterResolver.Lookup.Found(new ClusterEndpoint("ns/es", target));
-        assertThat(ErrorText.silence(site, "https://es-0.es.ns.svc:9200 (10.0.0.1) gave no complete answer in time."))
-                .isEqualTo(ErrorText.silence(
+        assertThat(ErrorText.noAnswer(site, "https://es-0.es.ns.svc:9200 (10.0.0.1) gave no complete answer in time."))
+                .isEqualTo(ErrorText.noAnswer(
                         site, "https://es-1.es.ns.svc:9200 (10.0.0.2) gave no complete answer in time."))
                 .isEqualTo("ns/es gave no complete answer in time.");
     }

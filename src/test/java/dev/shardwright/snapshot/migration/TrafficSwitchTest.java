@@ -84,7 +84,7 @@ class TrafficSwitchTest {
         "http://a.example.org:9200, http://A.example.org:9201, both have the host a.example.org",
     })
     void anAddressMustBeANameThatTellsTheSidesApart(String from, String to, String flaw) {
-        Optional<String> found = new TrafficSwitch(Migrations.between(MOVE, from, to)).flaw();
+        Optional<String> found = new TrafficSwitch(Migrations.between(MOVE, from, to)).problem();
         if (flaw.isEmpty()) {
             assertThat(found).isEmpty();
         } else {
@@ -109,7 +109,7 @@ class TrafficSwitchTest {
         assertThat(front.isWanted()).isTrue();
         assertThat(new TrafficSwitch(Migrations.migration("cutover: {}")).isWanted())
                 .isFalse();
-        assertThat(new TrafficSwitch(Migrations.migration("indices: []")).flaw())
+        assertThat(new TrafficSwitch(Migrations.migration("indices: []")).problem())
                 .isEmpty();
     }
 }

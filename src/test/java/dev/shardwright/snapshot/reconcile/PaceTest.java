@@ -32,15 +32,15 @@ class PaceTest {
 
     @Test
     void timeLeftIsToldOnceItMeansSomething() {
-        assertThat(Pace.left(Duration.ofMinutes(1), 4)).isEmpty();
-        assertThat(Pace.left(Duration.ofMinutes(1), 100)).isEmpty();
-        assertThat(Pace.left(Duration.ofMinutes(1), 25)).contains("180s");
-        assertThat(Pace.left(Duration.ofMinutes(-1), 25)).contains("0s"); // clocks differ
+        assertThat(Pace.timeLeft(Duration.ofMinutes(1), 4)).isEmpty();
+        assertThat(Pace.timeLeft(Duration.ofMinutes(1), 100)).isEmpty();
+        assertThat(Pace.timeLeft(Duration.ofMinutes(1), 25)).contains("180s");
+        assertThat(Pace.timeLeft(Duration.ofMinutes(-1), 25)).contains("0s"); // clocks differ
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0s", "599, 599s", "600, 10m", "35999, 599m", "36000, 10h"})
     void durationsAreShort(int seconds, String words) {
-        assertThat(Pace.words(Duration.ofSeconds(seconds))).isEqualTo(words);
+        assertThat(Pace.format(Duration.ofSeconds(seconds))).isEqualTo(words);
     }
 }

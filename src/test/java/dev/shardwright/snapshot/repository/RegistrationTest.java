@@ -89,11 +89,11 @@ class RegistrationTest {
             })
     void settingWithAFieldIsRefused(String key) {
         Repositories s3 = repo("r").s3(bucket(null, null, null, null));
-        assertThat(Registration.flaw(s3.settings(Map.of(key, "x")).build()).orElseThrow())
+        assertThat(Registration.problem(s3.settings(Map.of(key, "x")).build()).orElseThrow())
                 .contains("spec.settings: " + key);
-        assertThat(Registration.flaw(s3.settings(Map.of("compress", "x")).build()))
+        assertThat(Registration.problem(s3.settings(Map.of("compress", "x")).build()))
                 .isEmpty();
-        assertThat(Registration.flaw(repo("r").settings(Map.of("location", "x")).build()))
+        assertThat(Registration.problem(repo("r").settings(Map.of("location", "x")).build()))
                 .contains("spec.settings: location cannot be set here. Use the fields of spec.fs instead");
     }
 

@@ -63,14 +63,14 @@ class RepositoryConflictsTest {
                 repo("a").in("else").outside(true).called("mine").age(60).s3(bucket(null, null, null, null));
         SnapshotRepository mine = in(null, null).outside(true).build();
         assertThat(RepositoryConflicts.other(mine, List.of(claim.build()))).isEmpty();
-        assertThat(RepositoryConflicts.namesake(mine, List.of(claim.build()))).isEmpty();
+        assertThat(RepositoryConflicts.nameConflict(mine, List.of(claim.build()))).isEmpty();
         SnapshotRepository changed = verified(claim.s3(bucket(null, "own", null, null)));
         changed.setSpec(claim.build().getSpec());
         assertThat(RepositoryConflicts.other(mine, List.of(changed)))
                 .as("verified elsewhere")
                 .isEmpty();
         assertThat(RepositoryConflicts.other(mine, List.of(verified(claim)))).isPresent();
-        assertThat(RepositoryConflicts.namesake(mine, List.of(verified(claim)))).isPresent();
+        assertThat(RepositoryConflicts.nameConflict(mine, List.of(verified(claim)))).isPresent();
         assertThat(RepositoryConflicts.other(mine, List.of(claim.in("ns").build())))
                 .isPresent();
     }
@@ -111,9 +111,9 @@ class RepositoryConflictsTest {
         SnapshotRepository mine = repo("mine").outside(outside).build();
         SnapshotRepository older = verified(
                 repo("older").in(namespace).outside(outside).called(called).age(60));
-        assertThat(RepositoryConflicts.namesake(mine, List.of(mine, older)).isPresent())
+        assertThat(RepositoryConflicts.nameConflict(mine, List.of(mine, older)).isPresent())
                 .isEqualTo(taken);
-        assertThat(RepositoryConflicts.namesake(older, List.of(mine, older))).isEmpty();
+        assertThat(RepositoryConflicts.nameConflict(older, List.of(mine, older))).isEmpty();
     }
 
     private static SnapshotInfo taken(Map<String, String> metadata) {
@@ -122,10 +122,10 @@ class RepositoryConflictsTest {
 
     @Test
     void aSnapshotOfAnotherClusterTellsOfAnotherWriter() {
-        assertThat(RepositoryConflicts.stranger(List.of(taken(Map.of())), "me")).isEmpty();
-        assertThat(RepositoryConflicts.stranger(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
+        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of())), "me")).isEmpty();
+        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
                 .isEmpty();
-        assertThat(RepositoryConflicts.stranger(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me")
+        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me")
                         .orElseThrow())
                 .contains("snapshot s", "(you)", "allowSecondWriter");
     }

@@ -115,7 +115,7 @@ class ComparisonTest {
         Comparison comparison = Comparison.of(
                 Scenes.made(), Scenes.counts(), Map.of("a", new Counted.Not("closed"), "b", of("b1", 4)), Map.of());
         assertThat(comparison.reason()).isEqualTo(SnapshotReason.CountMismatch);
-        assertThat(comparison.words())
+        assertThat(comparison.describe())
                 .isEqualTo("index b has 4 documents and should have 5, and 1 more: see status.verification");
     }
 

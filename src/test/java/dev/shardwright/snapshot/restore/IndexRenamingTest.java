@@ -48,13 +48,13 @@ class IndexRenamingTest {
         "xyz, $2, spec.rename.replacement cannot be used"
     })
     void whatCannotBeUsedIsSaidBefore(String pattern, String replacement, String flaw) {
-        assertThat(IndexRenaming.flaw(new Rename(pattern, replacement)).orElse("nothing"))
+        assertThat(IndexRenaming.problem(new Rename(pattern, replacement)).orElse("nothing"))
                 .startsWith(flaw);
     }
 
     @Test
     void groupsThatAreThereMayBeUsed() {
-        assertThat(IndexRenaming.flaw(new Rename("(?<name>.+)-(.+)", "${name}.$2$0")))
+        assertThat(IndexRenaming.problem(new Rename("(?<name>.+)-(.+)", "${name}.$2$0")))
                 .isEmpty();
     }
 

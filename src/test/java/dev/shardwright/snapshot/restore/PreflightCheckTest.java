@@ -57,7 +57,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 streams,
                 aliases,
-                facts.room(),
+                facts.capacity(),
                 facts.features());
     }
 
@@ -69,7 +69,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 facts.streams(),
                 facts.aliases(),
-                facts.room(),
+                facts.capacity(),
                 facts.features());
     }
 
@@ -474,7 +474,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 facts.streams(),
                 facts.aliases(),
-                facts.room(),
+                facts.capacity(),
                 Optional.empty());
     }
 

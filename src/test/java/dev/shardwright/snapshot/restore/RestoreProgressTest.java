@@ -41,13 +41,13 @@ class RestoreProgressTest {
         RestoreProgress copying = of(Scenes.copy(state, reason, allocation));
         assertThat(copying.isDone()).isEqualTo(done);
         assertThat(copying.failure().isPresent()).isEqualTo(givenUp);
-        assertThat(copying.trouble().isPresent()).isEqualTo(inTrouble);
+        assertThat(copying.allocationProblem().isPresent()).isEqualTo(inTrouble);
     }
 
     @Test
     void troubleNamesTheShardAndWhy() {
         assertThat(of(Scenes.copy(State.UNASSIGNED, "NODE_LEFT", "no_valid_shard_copy"))
-                        .trouble())
+                        .allocationProblem())
                 .contains("shard 0 of a is unassigned: NODE_LEFT (no_valid_shard_copy): details");
     }
 

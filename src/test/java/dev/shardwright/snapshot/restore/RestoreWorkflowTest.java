@@ -186,7 +186,7 @@ class RestoreWorkflowTest {
         for (boolean isExternal : List.of(true, false)) {
             CheckedCluster cluster = new CheckedCluster() {
                 @Override
-                public Reply<Room> room() {
+                public Reply<Room> capacity() {
                     return Reply.failure(Problem.MALFORMED, "a part is missing.");
                 }
             };

@@ -97,7 +97,7 @@ class SampleComparisonTest {
         Comparison differ = counts.with(compare(EXACT.remembering(List.of(Sample.of(DOCUMENT))), read()));
         assertThat(differ.agrees()).isFalse();
         assertThat(differ.reason()).isEqualTo(SnapshotReason.DocumentMismatch);
-        assertThat(differ.words()).isEqualTo("index r-a: document 1 is missing");
+        assertThat(differ.describe()).isEqualTo("index r-a: document 1 is missing");
         assertThat(differ.result("x").samples()).isEqualTo(1);
         assertThat(counts.with(compare(EXACT, null)).reason()).isEqualTo(SnapshotReason.NotCounted);
     }

@@ -29,21 +29,21 @@ class TemporarySettingsTest {
                 "blocks.write"
             })
     void whatCannotBePutBackIsRefused(String key) {
-        assertThat(TemporarySettings.flaw(Map.of(key, 1)).orElse("nothing"))
+        assertThat(TemporarySettings.problem(Map.of(key, 1)).orElse("nothing"))
                 .isEqualTo("spec.indexSettings: " + key + " cannot be changed during a restore: remove it");
     }
 
     @Test
     void nestedOnesAreRefused() {
-        assertThat(TemporarySettings.flaw(Map.of("translog", Map.of("durability", "async"))))
+        assertThat(TemporarySettings.problem(Map.of("translog", Map.of("durability", "async"))))
                 .isPresent();
-        assertThat(TemporarySettings.flaw(Map.of("x", List.of(1)))).isPresent();
+        assertThat(TemporarySettings.problem(Map.of("x", List.of(1)))).isPresent();
     }
 
     @Test
     void othersAreFine() {
-        assertThat(TemporarySettings.flaw(Map.of("translog.durability", "async", "number_of_replicas", 0, "y", true)))
+        assertThat(TemporarySettings.problem(Map.of("translog.durability", "async", "number_of_replicas", 0, "y", true)))
                 .isEmpty();
-        assertThat(TemporarySettings.flaw(Map.of())).isEmpty();
+        assertThat(TemporarySettings.problem(Map.of())).isEmpty();
     }
 }

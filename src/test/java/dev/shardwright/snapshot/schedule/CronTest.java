@@ -95,7 +95,7 @@ class CronTest {
     void whatIsNotUnderstoodIsToldWithFieldAndWayOut(String expression) {
         Cron.Reading reading = Cron.read("spec.drill.schedule", expression, "Etc/UTC");
         assertThat(reading.cron()).isEmpty();
-        assertThat(reading.flaw().orElseThrow())
+        assertThat(reading.problem().orElseThrow())
                 .startsWith("spec.drill.schedule: \"" + expression + "\"")
                 .contains("for example 0 2 * * *");
     }
@@ -103,7 +103,7 @@ class CronTest {
     @ParameterizedTest
     @ValueSource(strings = {"0 0 30 2 *", "0 0 31 4,6,9,11 *"})
     void dayThatNeverComesIsAFlaw(String expression) {
-        assertThat(Cron.read("spec.schedule", expression, "Etc/UTC").flaw().orElseThrow())
+        assertThat(Cron.read("spec.schedule", expression, "Etc/UTC").problem().orElseThrow())
                 .startsWith("spec.schedule:")
                 .contains("matches no date");
     }
@@ -111,7 +111,7 @@ class CronTest {
     @ParameterizedTest
     @ValueSource(strings = {"Europe/Atlantis", "local", "", "+25:00"})
     void unknownTimeZoneIsAFlaw(String zone) {
-        assertThat(Cron.read("spec.schedule", "0 2 * * *", zone).flaw().orElseThrow())
+        assertThat(Cron.read("spec.schedule", "0 2 * * *", zone).problem().orElseThrow())
                 .startsWith("spec.timeZone: " + zone)
                 .contains("Europe/Berlin");
     }
