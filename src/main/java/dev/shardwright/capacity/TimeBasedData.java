@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record TimeBasedData(
         ByteSize daily,
-        Retention retention,
+        DataRetention retention,
         Period period,
         int replicas,
         boolean extraReplica,

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param begins when all certificates of the chain are valid
  * @param ends when the first of them expires
  */
-public record SuppliedCertificate(Optional<Flaw> permanent, Instant begins, Instant ends) {
+public record SuppliedCertificate(Optional<Defect> permanent, Instant begins, Instant ends) {
     /** The PEM block types that Elasticsearch accepts at the beginning of a key file. */
     private static final Set<String> KEY_FORMS = Set.of(
             "-----BEGIN PRIVATE KEY-----",
@@ -30,7 +30,7 @@ public record SuppliedCertificate(Optional<Flaw> permanent, Instant begins, Inst
     private static final Set<String> ALGORITHMS = Set.of("RSA", "EC");
 
     /** What is wrong with the certificate. The text continues a message. */
-    public enum Flaw {
+    public enum Defect {
         CERTIFICATE_MISSING("tls.crt is missing or empty"),
         KEY_MISSING("tls.key is missing or empty"),
         CERTIFICATE_UNREADABLE("tls.crt must hold certificates in PEM and nothing else"),
@@ -43,7 +43,7 @@ public record SuppliedCertificate(Optional<Flaw> permanent, Instant begins, Inst
 
         private final String message;
 
-        Flaw(String message) {
+        Defect(String message) {
             this.message = message;
         }
 
@@ -61,27 +61,27 @@ public record SuppliedCertificate(Optional<Flaw> permanent, Instant begins, Inst
     public static SuppliedCertificate of(
             Optional<String> chainPem, Optional<String> keyPem, Optional<String> authorityPem) {
         if (chainPem.isEmpty()) {
-            return invalid(Flaw.CERTIFICATE_MISSING);
+            return invalid(Defect.CERTIFICATE_MISSING);
         }
         if (keyPem.isEmpty()) {
-            return invalid(Flaw.KEY_MISSING);
+            return invalid(Defect.KEY_MISSING);
         }
         List<X509Certificate> chain = certificates(chainPem.get());
         if (chain.isEmpty()) {
-            return invalid(Flaw.CERTIFICATE_UNREADABLE);
+            return invalid(Defect.CERTIFICATE_UNREADABLE);
         }
         if (!isChain(chain)) {
-            return invalid(Flaw.CHAIN_BROKEN);
+            return invalid(Defect.CHAIN_BROKEN);
         }
         Optional<PrivateKey> key = key(keyPem.get());
         if (key.isEmpty()) {
-            return invalid(Flaw.KEY_UNREADABLE);
+            return invalid(Defect.KEY_UNREADABLE);
         }
         if (!Keys.match(key.get(), chain.getFirst().getPublicKey())) {
-            return invalid(Flaw.KEY_MISMATCH);
+            return invalid(Defect.KEY_MISMATCH);
         }
         if (authorityPem.filter(pem -> certificates(pem).isEmpty()).isPresent()) {
-            return invalid(Flaw.AUTHORITY_UNREADABLE);
+            return invalid(Defect.AUTHORITY_UNREADABLE);
         }
         return new SuppliedCertificate(
                 Optional.empty(),
@@ -91,19 +91,19 @@ public record SuppliedCertificate(Optional<Flaw> permanent, Instant begins, Inst
                         chain.stream().map(c -> c.getNotAfter().toInstant()).toList()));
     }
 
-    private static SuppliedCertificate invalid(Flaw problem) {
+    private static SuppliedCertificate invalid(Defect problem) {
         return new SuppliedCertificate(Optional.of(problem), Instant.MAX, Instant.MIN);
     }
 
     /** The first flaw, in the order of {@link CredentialsError}; empty if there is none. */
-    public Optional<Flaw> problem(Instant now) {
+    public Optional<Defect> problem(Instant now) {
         if (permanent.isPresent()) {
             return permanent;
         }
         if (begins.isAfter(now.plus(CertificateBuilder.CLOCK_SKEW))) {
-            return Optional.of(Flaw.NOT_YET_VALID);
+            return Optional.of(Defect.NOT_YET_VALID);
         }
-        return now.isBefore(ends) ? Optional.empty() : Optional.of(Flaw.EXPIRED);
+        return now.isBefore(ends) ? Optional.empty() : Optional.of(Defect.EXPIRED);
     }
 
     /** Read by Java's own parser, as in Elasticsearch: it ignores an incomplete last block, but no other errors. */

@@ -12,7 +12,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.UsableFacts;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.Roles;
-import dev.shardwright.elasticsearch.Room.Watermark;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.kubernetes.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;

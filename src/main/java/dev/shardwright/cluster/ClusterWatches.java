@@ -6,7 +6,7 @@ import dev.shardwright.cluster.actions.SecureSettingsLoader;
 import dev.shardwright.cluster.observation.CertificateWatch;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UpgradeWatch;
 import dev.shardwright.cluster.plan.NodePlan;
@@ -115,7 +115,7 @@ final class ClusterWatches {
                             changing(result.plan()),
                             target));
             monitor.watch(
-                    id, target, reading.filter(Duration::isZero).isPresent() ? Interest.CHANGING : result.pollMode());
+                    id, target, reading.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode());
         }
     }
 

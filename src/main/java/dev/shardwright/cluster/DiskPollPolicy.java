@@ -4,7 +4,7 @@ import dev.shardwright.capacity.CapacityRisk;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
 import dev.shardwright.cluster.status.ReconcileResult;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -62,7 +62,7 @@ public final class DiskPollPolicy {
             lastFailure.put(id, report.now());
             return Optional.empty();
         }
-        if (report.pollMode() != Interest.STEADY
+        if (report.pollMode() != PollMode.STEADY
                 || report.plan().isHibernated()
                 || report.seen().elasticsearch().known().isEmpty()) {
             return Optional.empty();

@@ -28,7 +28,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.cluster.security.CredentialsKeeper;
+import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusPublisher;
@@ -97,7 +97,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final UpgradeWatch upgrades;
     private final ReconcileLock lock = new ReconcileLock();
     private final Map<ResourceID, String> uids = new ConcurrentHashMap<>();
-    private final Map<ResourceID, CredentialsKeeper> credentialsManagers = new ConcurrentHashMap<>();
+    private final Map<ResourceID, CredentialsManager> credentialsManagers = new ConcurrentHashMap<>();
     private final RequeuePolicy requeuePolicy = new RequeuePolicy();
     private final StatusPublisher reporter;
     private final ErrorReporter<ElasticCluster, ElasticClusterStatus> errors;
@@ -244,7 +244,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
-        return credentialsManagers.computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsKeeper())
+        return credentialsManagers.computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsManager())
                 .reconcile(
                         LoadBalancerNames.addTo(cluster, caches.own(Service.class, cluster, Names.httpService(name))),
                         secret -> caches.get(Secret.class, namespace, secret),

@@ -5,7 +5,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.plan.Plan;
@@ -21,14 +21,14 @@ import java.util.List;
 /** One reconcile of one cluster without the report: observe, plan, act. */
 public final class Reconciliation {
     private final Observer observer;
-    private final Keeper credentialsSource;
+    private final CredentialsSource credentialsSource;
     private final PlanExecutor executor;
     private final Planning planning;
     private final PollPolicy polls = new PollPolicy();
     private final CapacityWatch capacity = new CapacityWatch();
 
     /** Manages the credentials of a cluster. */
-    public interface Keeper {
+    public interface CredentialsSource {
         /** The desired credentials, based on the existing ones. */
         Credentials reconcile(ElasticCluster cluster, Observation seen, Instant now);
     }
@@ -38,7 +38,7 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    public Reconciliation(Observer observer, Keeper credentialsSource, PlanExecutor executor, Planning planning) {
+    public Reconciliation(Observer observer, CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
         this.observer = observer;
         this.credentialsSource = credentialsSource;
         this.executor = executor;
@@ -54,7 +54,7 @@ public final class Reconciliation {
         Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
         List<ApplyFailure> failures = executor.act(cluster, seen, plan, credentials);
         List<AutoscalingStatus> sizes = Autoscaler.decide(cluster, seen, plan, now);
-        Interest pollMode = polls.of(ResourceID.fromResource(cluster), plan);
+        PollMode pollMode = polls.of(ResourceID.fromResource(cluster), plan);
         return new ReconcileResult(
                 cluster,
                 seen,

@@ -4,7 +4,7 @@ import dev.shardwright.capacity.ByteSize;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.capacity.NodeMemory;
 import dev.shardwright.capacity.Period;
-import dev.shardwright.capacity.Retention;
+import dev.shardwright.capacity.DataRetention;
 import dev.shardwright.capacity.SearchData;
 import dev.shardwright.capacity.TimeBasedData;
 import java.io.PrintStream;
@@ -99,7 +99,7 @@ public final class PlanCommand {
     private TimeBasedData timeBasedData() {
         return new TimeBasedData(
                 size(PlanOption.Daily),
-                options.required(PlanOption.Retention, Retention::parse),
+                options.required(PlanOption.Retention, DataRetention::parse),
                 options.value(PlanOption.IndexPeriod, PlanCommand::period).orElse(Period.Day),
                 replicas(),
                 !options.has(PlanOption.NoExtraReplica),

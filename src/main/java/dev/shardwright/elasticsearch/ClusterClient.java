@@ -79,13 +79,13 @@ final class ClusterClient {
         synchronized (this) {
             now = state;
             if (closed) {
-                return Reply.failure(Problem.UNREACHABLE, "The connection to the cluster was closed.");
+                return Reply.failure(FailureKind.UNREACHABLE, "The connection to the cluster was closed.");
             }
             if (only.isEmpty() && now.target().endpoints().isEmpty()) {
-                return Reply.failure(Problem.NO_ENDPOINT, "No node of the cluster has an address yet.");
+                return Reply.failure(FailureKind.NO_ENDPOINT, "No node of the cluster has an address yet.");
             }
             if (!now.connections().map(Connections::acquire).orElse(false)) {
-                return Reply.failure(Problem.TLS, now.error());
+                return Reply.failure(FailureKind.TLS, now.error());
             }
         }
         Connections connections = now.connections().orElseThrow();
@@ -141,8 +141,8 @@ final class ClusterClient {
     }
 
     /** If there is time left, only the connection can have timed out, because an answer may take all of the time. */
-    private static boolean wasNotSent(Problem problem) {
-        return problem == Problem.UNREACHABLE || problem == Problem.TLS || problem == Problem.TIMED_OUT;
+    private static boolean wasNotSent(FailureKind problem) {
+        return problem == FailureKind.UNREACHABLE || problem == FailureKind.TLS || problem == FailureKind.TIMED_OUT;
     }
 
     private static Duration left(long end) {

@@ -4,7 +4,7 @@ import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchApi.ClusterState;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
@@ -40,10 +40,10 @@ final class ClusterJson {
             require(
                     masterNode.isEmpty() || nodes.containsKey(masterNode.get()),
                     "master_node is not in the list of nodes");
-            List<NodeView> members = new ArrayList<>();
+            List<Member> members = new ArrayList<>();
             nodes.forEach((id, node) -> members.add(
-                    new NodeView(id, node.ephemeralId, node.name, node.roles, node.attributes.orElse(Map.of()))));
-            members.sort(Comparator.comparing(NodeView::name).thenComparing(NodeView::id));
+                    new Member(id, node.ephemeralId, node.name, node.roles, node.attributes.orElse(Map.of()))));
+            members.sort(Comparator.comparing(Member::name).thenComparing(Member::id));
             return new ClusterView(
                     clusterName,
                     Optional.of(metadata.clusterUuid).filter(uuid -> !uuid.equals(NOT_FORMED)),
@@ -72,7 +72,7 @@ final class ClusterJson {
     record Coordination(List<String> lastCommittedConfig, List<VotingExclusion> votingConfigExclusions) {}
 
     /** The number of nodes or shards that received the request, and how many have answered. */
-    record Tally(int total, int successful, int failed) {
+    record ResponseCount(int total, int successful, int failed) {
         boolean isComplete() {
             return failed == 0 && successful == total;
         }
@@ -88,7 +88,7 @@ final class ClusterJson {
         }
     }
 
-    record Disks(@JsonProperty("_nodes") Optional<Tally> asked, Map<String, Disk> nodes) {
+    record Disks(@JsonProperty("_nodes") Optional<ResponseCount> asked, Map<String, Disk> nodes) {
         record Disk(String name, List<String> roles, Optional<FileSystem> fs) {}
 
         record FileSystem(Space total) {}
@@ -105,7 +105,7 @@ final class ClusterJson {
 
         /** The disks of the nodes that hold whole indices. Fails if one of them is missing. */
         List<NodeDisk> ofWholeIndices() {
-            require(asked.filter(Tally::isComplete).isPresent(), "a node did not report the size of its disk");
+            require(asked.filter(ResponseCount::isComplete).isPresent(), "a node did not report the size of its disk");
             return nodes.values().stream()
                     .filter(node -> Roles.holdWholeIndices(node.roles))
                     .map(Disks::disk)
@@ -119,7 +119,7 @@ final class ClusterJson {
         }
     }
 
-    record IndexSettings(Settings settings) {
+    record IndexSettings(FlatSettings settings) {
         IndexInfo of(String index) {
             return new IndexInfo(
                     index,
@@ -167,7 +167,7 @@ final class ClusterJson {
     }
 
     /** A server without the API handles this as a request about a node with the name "shutdown". */
-    record ShutdownRecords(@JsonProperty("_nodes") Optional<Tally> asked, JsonNode nodes) {
+    record ShutdownRecords(@JsonProperty("_nodes") Optional<ResponseCount> asked, JsonNode nodes) {
         record Entry(String nodeId, String type, Optional<String> reason) {}
 
         Shutdowns shutdowns() {
@@ -189,7 +189,7 @@ final class ClusterJson {
     }
 
     /** A node that could not read its keystore counts as successful. Only its own entry has the error. */
-    record Reloaded(@JsonProperty("_nodes") Tally asked, Map<String, ReloadedNode> nodes) {
+    record Reloaded(@JsonProperty("_nodes") ResponseCount asked, Map<String, ReloadedNode> nodes) {
         record ReloadedNode(String name, Optional<JsonNode> reloadException) {}
 
         Done by(String node) {

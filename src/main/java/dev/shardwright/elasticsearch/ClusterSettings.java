@@ -1,6 +1,6 @@
 package dev.shardwright.elasticsearch;
 
-import dev.shardwright.elasticsearch.Room.Watermark;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;

@@ -19,7 +19,7 @@ public record ClusterView(
         Optional<String> clusterUuid,
         boolean uuidCommitted,
         Optional<String> masterNodeName,
-        List<NodeView> nodes,
+        List<Member> nodes,
         List<String> votingConfigNodeIds,
         List<VotingExclusion> votingExclusions) {
 
@@ -32,12 +32,12 @@ public record ClusterView(
      * @param roles the roles in the words of Elasticsearch, sorted; empty for a coordinating-only node
      * @param attributes its attributes (node.attr.*); empty if they are not known, because every node has some
      */
-    public record NodeView(
+    public record Member(
             String id, String ephemeralId, String name, List<String> roles, Map<String, String> attributes) {
         /** The node attribute with the UID of the pod. It distinguishes a restarted node from the earlier one. */
         public static final String POD_ATTRIBUTE = "shardwright_pod";
 
-        public NodeView {
+        public Member {
             roles = roles.stream().sorted().toList();
             attributes = Map.copyOf(attributes);
         }

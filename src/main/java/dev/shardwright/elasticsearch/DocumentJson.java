@@ -42,7 +42,7 @@ final class DocumentJson {
         return json.toString();
     }
 
-    record Drawn(boolean timedOut, @JsonProperty("_shards") ClusterJson.Tally responses, Hits hits) {
+    record Sampled(boolean timedOut, @JsonProperty("_shards") ClusterJson.ResponseCount responses, Hits hits) {
         record Hits(List<Hit> hits) {}
 
         record Hit(

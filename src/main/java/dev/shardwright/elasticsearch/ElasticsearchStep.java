@@ -48,7 +48,7 @@ public sealed interface ElasticsearchStep {
                             .filter(exclusion -> !known.contains(exclusion))
                             .findFirst()
                             .map(added -> Reply.<Done>failure(
-                                    Problem.UNEXPECTED,
+                                    FailureKind.UNEXPECTED,
                                     "another client has just excluded " + added.nodeName()
                                             + " from voting. This exclusion is kept."))
                             .orElseGet(() -> clear(api));

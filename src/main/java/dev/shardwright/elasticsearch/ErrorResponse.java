@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param causes the first 10 causes, as {@code type: reason}
  * @param nodes  the errors of the first 20 nodes in a verification
  */
-public record ErrorResponse(int status, String type, String reason, List<String> causes, List<NodeComplaint> nodes) {
+public record ErrorResponse(int status, String type, String reason, List<String> causes, List<NodeError> nodes) {
     private static final int CAUSES = 10;
     private static final String UNKNOWN = "no_such_request";
 
@@ -37,7 +37,7 @@ public record ErrorResponse(int status, String type, String reason, List<String>
                         type,
                         PlainText.of(error.reason()),
                         causes(error.json()),
-                        NodeComplaint.in(error.reason())));
+                        NodeError.in(error.reason())));
     }
 
     /**
@@ -101,7 +101,7 @@ public record ErrorResponse(int status, String type, String reason, List<String>
      * @param nodeName the name of the node, if the text contains it
      * @param text     the message, in one line of at most 1,000 characters
      */
-    public record NodeComplaint(String nodeId, Optional<String> nodeName, String text) {
+    public record NodeError(String nodeId, Optional<String> nodeName, String text) {
         private static final int LIMIT = 20;
 
         /** Longer texts are cut: the time of the search for a name grows with the square of the length. */
@@ -117,8 +117,8 @@ public record ErrorResponse(int status, String type, String reason, List<String>
          * The first 20 nodes in the text of a failed verification. All versions use this format:
          * {@code [repository] [[id, 'text'], [id, 'text']]}.
          */
-        static List<NodeComplaint> in(String reason) {
-            List<NodeComplaint> errors = new ArrayList<>();
+        static List<NodeError> in(String reason) {
+            List<NodeError> errors = new ArrayList<>();
             Matcher begin = BEGIN.matcher(reason);
             boolean more = begin.find();
             while (more && errors.size() < LIMIT) {
@@ -127,7 +127,7 @@ public record ErrorResponse(int status, String type, String reason, List<String>
                 more = begin.find();
                 int end = more ? begin.start() : reason.length();
                 String text = reason.substring(start, Math.min(end, start + LONGEST));
-                errors.add(new NodeComplaint(
+                errors.add(new NodeError(
                         id, name(text), PlainText.of(END.matcher(text).replaceFirst(""))));
             }
             return errors;

@@ -1,7 +1,7 @@
 package dev.shardwright.elasticsearch;
 
 import dev.shardwright.elasticsearch.Reply.Answer;
-import dev.shardwright.elasticsearch.Verdict.Granted;
+import dev.shardwright.elasticsearch.Outcome.Accepted;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ExactNameClient {
     }
 
     /** Divides the names among as many requests as necessary, because the length of an address is limited. */
-    <T> Reply<Verdict<List<T>>> askInParts(List<String> names, Function<List<String>, Request<List<T>>> request) {
+    <T> Reply<Outcome<List<T>>> askInParts(List<String> names, Function<List<String>, Request<List<T>>> request) {
         List<List<String>> parts = new ArrayList<>();
         int room = 0;
         for (String name : new LinkedHashSet<>(names)) {
@@ -64,19 +64,19 @@ final class ExactNameClient {
     }
 
     /** Sends one request after the other. The first refusal or failure is the result. */
-    <T> Reply<Verdict<List<T>>> askAll(List<Request<List<T>>> parts, List<String> names) {
+    <T> Reply<Outcome<List<T>>> askAll(List<Request<List<T>>> parts, List<String> names) {
         if (!isSafe(names)) {
             return unsafe();
         }
         List<T> all = new ArrayList<>();
         for (Request<List<T>> part : parts) {
-            Reply<Verdict<List<T>>> reply = client.ask(part.refusable());
-            if (!(reply instanceof Answer<Verdict<List<T>>>(Granted<List<T>>(List<T> some)))) {
+            Reply<Outcome<List<T>>> reply = client.ask(part.refusable());
+            if (!(reply instanceof Answer<Outcome<List<T>>>(Accepted<List<T>>(List<T> some)))) {
                 return reply;
             }
             all.addAll(some);
         }
-        return Reply.answer(new Granted<>(List.copyOf(all)));
+        return Reply.answer(new Accepted<>(List.copyOf(all)));
     }
 
     private static boolean isSafe(List<String> names) {
@@ -85,7 +85,7 @@ final class ExactNameClient {
     }
 
     private static <T> Reply<T> unsafe() {
-        return Reply.failure(Problem.UNEXPECTED, "The request was not sent: a name is empty or could be a pattern.");
+        return Reply.failure(FailureKind.UNEXPECTED, "The request was not sent: a name is empty or could be a pattern.");
     }
 
     static String encoded(String text) {

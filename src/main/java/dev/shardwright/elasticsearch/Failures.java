@@ -15,7 +15,7 @@ import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.MessageConstraintException;
 
-/** Converts errors to a {@link Problem} with a message. */
+/** Converts errors to a {@link FailureKind} with a message. */
 final class Failures {
     private static final Set<String> NO_MASTER = Set.of("master_not_discovered_exception", "cluster_block_exception");
 
@@ -25,7 +25,7 @@ final class Failures {
     private static final int QUOTE_LIMIT = 150;
 
     /** Other problems are temporary, and their texts have numbers that differ each time. */
-    private static final Set<Problem> QUOTED = EnumSet.of(Problem.FORBIDDEN, Problem.SERVER_ERROR, Problem.UNEXPECTED);
+    private static final Set<FailureKind> QUOTED = EnumSet.of(FailureKind.FORBIDDEN, FailureKind.SERVER_ERROR, FailureKind.UNEXPECTED);
 
     private Failures() {}
 
@@ -37,16 +37,16 @@ final class Failures {
     static <T> Failure<T> ofStatus(String address, RawError error, boolean quotes) {
         int status = error.status();
         Optional<String> type = error.type();
-        Problem problem = error.isUnsupported()
-                ? Problem.UNEXPECTED
+        FailureKind problem = error.isUnsupported()
+                ? FailureKind.UNEXPECTED
                 : switch (status) {
-                    case 401 -> Problem.UNAUTHORIZED;
-                    case 403 -> Problem.FORBIDDEN;
-                    case 408 -> Problem.TIMED_OUT;
-                    case 429 -> Problem.BUSY;
-                    case 502, 504 -> Problem.UNAVAILABLE;
+                    case 401 -> FailureKind.UNAUTHORIZED;
+                    case 403 -> FailureKind.FORBIDDEN;
+                    case 408 -> FailureKind.TIMED_OUT;
+                    case 429 -> FailureKind.BUSY;
+                    case 502, 504 -> FailureKind.UNAVAILABLE;
                     case 503 -> unavailable(type.orElse(""));
-                    default -> status >= 500 && status <= 599 ? Problem.SERVER_ERROR : Problem.UNEXPECTED;
+                    default -> status >= 500 && status <= 599 ? FailureKind.SERVER_ERROR : FailureKind.UNEXPECTED;
                 };
         boolean quoted = quotes
                 && QUOTED.contains(problem)
@@ -61,11 +61,11 @@ final class Failures {
                                 : error.access().map(why -> ": " + why.message()).orElse("") + "."));
     }
 
-    private static Problem unavailable(String type) {
+    private static FailureKind unavailable(String type) {
         if (NO_MASTER.contains(type)) {
-            return Problem.NO_MASTER;
+            return FailureKind.NO_MASTER;
         }
-        return type.equals(NO_SHARDS) ? Problem.SERVER_ERROR : Problem.UNAVAILABLE;
+        return type.equals(NO_SHARDS) ? FailureKind.SERVER_ERROR : FailureKind.UNAVAILABLE;
     }
 
     /** An exception of the HTTP client, of the typed client, or of {@link StrictJson}. */
@@ -76,42 +76,42 @@ final class Failures {
             case SSLException e when hasCause(e, InterruptedIOException.class) -> timedOut(address);
             case SSLException e
             when hasCause(e, EOFException.class) || hasCause(e, SocketException.class) ->
-                new Failure<>(Problem.UNREACHABLE, address + " closed the connection during the TLS handshake.");
+                new Failure<>(FailureKind.UNREACHABLE, address + " closed the connection during the TLS handshake.");
             case SSLException e ->
-                new Failure<>(Problem.TLS, "TLS with " + address + " failed: " + quotable(e.getMessage()));
+                new Failure<>(FailureKind.TLS, "TLS with " + address + " failed: " + quotable(e.getMessage()));
             case AwsCredentialsSource.MissingCredentialsException e ->
-                new Failure<>(Problem.UNAUTHORIZED, "Nothing was sent to " + address + ": " + e.getMessage() + ".");
+                new Failure<>(FailureKind.UNAUTHORIZED, "Nothing was sent to " + address + ": " + e.getMessage() + ".");
             case InterruptedIOException e -> timedOut(address); // also time-outs of connect, read and pool
             case ClientProtocolException e -> notHttp(address);
             case MessageConstraintException e -> notHttp(address);
             case IOException e when hasCause(e, HttpException.class) -> notHttp(address);
             case UnknownHostException e ->
-                new Failure<>(Problem.UNREACHABLE, address + " cannot be reached: its name cannot be resolved.");
+                new Failure<>(FailureKind.UNREACHABLE, address + " cannot be reached: its name cannot be resolved.");
             case IOException e -> unreachable(address);
             case IllegalStateException e -> unreachable(address); // closed meanwhile
             default ->
                 new Failure<>(
-                        Problem.UNEXPECTED,
+                        FailureKind.UNEXPECTED,
                         "Internal error in the operator during a request to " + address + " ("
                                 + exception.getClass().getSimpleName() + ").");
         };
     }
 
     private static <T> Failure<T> malformed(String address, String why) {
-        return new Failure<>(Problem.MALFORMED, "The answer of " + address + " is not valid: " + why + ".");
+        return new Failure<>(FailureKind.MALFORMED, "The answer of " + address + " is not valid: " + why + ".");
     }
 
     private static <T> Failure<T> timedOut(String address) {
-        return new Failure<>(Problem.TIMED_OUT, address + " gave no complete answer in time.");
+        return new Failure<>(FailureKind.TIMED_OUT, address + " gave no complete answer in time.");
     }
 
     private static <T> Failure<T> unreachable(String address) {
         return new Failure<>(
-                Problem.UNREACHABLE, address + " cannot be reached: the connection was refused or closed.");
+                FailureKind.UNREACHABLE, address + " cannot be reached: the connection was refused or closed.");
     }
 
     private static <T> Failure<T> notHttp(String address) {
-        return new Failure<>(Problem.MALFORMED, address + " does not answer with HTTP.");
+        return new Failure<>(FailureKind.MALFORMED, address + " does not answer with HTTP.");
     }
 
     private static boolean hasCause(Throwable exception, Class<? extends Throwable> kind) {

@@ -18,7 +18,7 @@ final class FeaturesJson {
     private FeaturesJson() {}
 
     /** The filter removes empty lists. */
-    record Nodes(@JsonProperty("_nodes") ClusterJson.Tally asked, Map<String, Node> nodes) {
+    record Nodes(@JsonProperty("_nodes") ClusterJson.ResponseCount asked, Map<String, Node> nodes) {
         record Node(
                 String name,
                 Optional<String> host,

@@ -7,7 +7,7 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.Limits.Kind;
 import dev.shardwright.elasticsearch.Reply.Answer;
 import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Verdict.Refused;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,14 +51,14 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
         String master = "/_nodes/_master?timeout=3s&filter_path=nodes.*.version"; // the master restores
         Reply<ServerIdentity> identity =
                 client.ask(Request.get("/", ServerIdentity.Root.class, ServerIdentity.Root::identity));
-        return identity instanceof Failure<ServerIdentity>(var problem, var message) && problem == Problem.UNEXPECTED
+        return identity instanceof Failure<ServerIdentity>(var problem, var message) && problem == FailureKind.UNEXPECTED
                 ? client.ask(Request.get(cluster, ServerIdentity.Cluster.class, named -> named))
                         .then(named -> client.ask(Request.get(master, ServerIdentity.Master.class, named::identity)))
                 : identity;
     }
 
     @Override
-    public Reply<Verdict<Done>> putRepository(String name, String type, Map<String, String> settings) {
+    public Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
         ObjectNode repository = JsonNodeFactory.instance.objectNode().put("type", type);
         ObjectNode inner = repository.putObject("settings");
         new TreeMap<>(settings).forEach(inner::put);
@@ -76,7 +76,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
     }
 
     @Override
-    public Reply<Verdict<Done>> deleteRepository(String name) {
+    public Reply<Outcome<Done>> deleteRepository(String name) {
         Request<Done> request = Request.confirmed(Map.of("master_timeout", "3s", "timeout", "3s"), es -> es.snapshot()
                 .deleteRepository(delete -> delete.name(name))
                 .acknowledged());
@@ -88,9 +88,9 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
      * can read them.
      */
     @Override
-    public Reply<Verdict<List<VerifiedNode>>> verifyRepository(String name) {
+    public Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
         if (SnapshotJson.isOfAmazon(name)) {
-            return Verdict.map(snapshots(name), all -> List.of(new VerifiedNode("master", "master")));
+            return Outcome.map(snapshots(name), all -> List.of(new VerifiedNode("master", "master")));
         }
         String path = path(name) + "/_verify?master_timeout=20s&timeout=20s";
         return ask(
@@ -100,7 +100,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
     }
 
     @Override
-    public Reply<Verdict<Done>> startSnapshot(String repository, String name, NewSnapshot snapshot) {
+    public Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot snapshot) {
         Map<String, JsonData> metadata = new TreeMap<>();
         snapshot.metadata().forEach((key, value) -> metadata.put(key, JsonData.of(value)));
         List<String> indices = snapshot.indices().isEmpty() ? NO_INDICES : snapshot.indices();
@@ -129,7 +129,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
     }
 
     @Override
-    public Reply<Verdict<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
+    public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
         Request<Optional<SnapshotInfo>> request = Request.get(
                 path(repository, name) + "?master_timeout=3s",
                 SnapshotJson.Snapshots.class,
@@ -138,23 +138,23 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
     }
 
     @Override
-    public Reply<Verdict<List<SnapshotInfo>>> snapshots(String repository) {
+    public Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository) {
         return snapshots(repository, "");
     }
 
     @Override
-    public Reply<Verdict<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
+    public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
         return snapshots(repository, "&sort=start_time&order=desc&size=" + most);
     }
 
-    private Reply<Verdict<List<SnapshotInfo>>> snapshots(String repository, String selection) {
+    private Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository, String selection) {
         String path = path(repository) + "/_all?master_timeout=3s" + selection;
         return ask(
                 Kind.TABLE, Request.get(path, SnapshotJson.Snapshots.class, SnapshotJson.Snapshots::list), repository);
     }
 
     @Override
-    public Reply<Verdict<Optional<SnapshotProgress>>> progress(String repository, String name) {
+    public Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name) {
         Request<Optional<SnapshotProgress>> request = Request.get(
                 path(repository, name) + "/_status?master_timeout=3s&filter_path=snapshots.snapshot,"
                         + "snapshots.uuid,snapshots.state,snapshots.shards_stats,snapshots.stats",
@@ -164,7 +164,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
     }
 
     @Override
-    public Reply<Verdict<Done>> deleteSnapshot(String repository, String name) {
+    public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
         Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
                 .delete(delete -> delete.repository(repository).snapshot(name))
                 .acknowledged());
@@ -176,24 +176,24 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
      * feature states refuses that parameter, and gets the request again without it.
      */
     @Override
-    public Reply<Verdict<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
+    public Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
         if (restore.indices().isEmpty()) {
             return Reply.failure(
-                    Problem.UNEXPECTED,
+                    FailureKind.UNEXPECTED,
                     "The request was not sent: a restore without indices would restore all of them.");
         }
         boolean refuseFeatures = restore.featureStates().isEmpty() && restore.globalState();
-        Reply<Verdict<Done>> reply =
+        Reply<Outcome<Done>> reply =
                 startRestore(repository, snapshot, restore, refuseFeatures ? NO_FEATURES : restore.featureStates());
         return refuseFeatures
-                        && reply instanceof Answer<Verdict<Done>>(Refused<Done>(ErrorResponse error))
+                        && reply instanceof Answer<Outcome<Done>>(Refused<Done>(ErrorResponse error))
                         && error.status() == 400
                         && error.reason().equals("Unknown parameter feature_states")
                 ? startRestore(repository, snapshot, restore, List.of())
                 : reply;
     }
 
-    private Reply<Verdict<Done>> startRestore(
+    private Reply<Outcome<Done>> startRestore(
             String repository, String snapshot, NewRestore wanted, List<String> features) {
         Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
                 .restore(restore -> {

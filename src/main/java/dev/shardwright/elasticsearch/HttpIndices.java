@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.Limits.Kind;
-import dev.shardwright.elasticsearch.Verdict.Granted;
-import dev.shardwright.elasticsearch.Verdict.Refused;
+import dev.shardwright.elasticsearch.Outcome.Accepted;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +44,13 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     /** Sends a request that the server may refuse. */
-    final <T> Reply<Verdict<T>> ask(Kind kind, Request<T> request, String... names) {
+    final <T> Reply<Outcome<T>> ask(Kind kind, Request<T> request, String... names) {
         return client.ask(request.as(kind).refusable(), names);
     }
 
     /** Amazon's domains leave the settings of indices out of the cluster state. They answer them by another request. */
     @Override
-    public Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions) {
+    public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
         String names = expressions.isEmpty() ? "_all" : ExactNameClient.encoded(expressions);
         String settings = "/" + names + "/_settings?master_timeout=3s&flat_settings=true&expand_wildcards=all"
                 + "&ignore_unavailable=false&allow_no_indices=true&filter_path=*.settings"
@@ -60,12 +60,12 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
                 + "&allow_no_indices=true&filter_path=metadata.cluster_uuid,metadata.indices.*.state,"
                 + "metadata.indices.*.system,metadata.indices.*.aliases,metadata.indices.*.settings"
                 + withoutLargeSettings("metadata.indices.*.settings.");
-        return Verdict.then(
+        return Outcome.then(
                 client.ask(Request.get(path, IndexJson.Indices.class, IndexJson.Indices::listed)
                         .as(Kind.TABLE)
                         .refusable()),
                 listed -> listed.indices()
-                        .<Reply<Verdict<List<IndexDetails>>>>map(all -> Reply.answer(new Granted<>(all)))
+                        .<Reply<Outcome<List<IndexDetails>>>>map(all -> Reply.answer(new Accepted<>(all)))
                         .orElseGet(() -> client.ask(
                                 Request.getMap(settings, IndexJson.Indices.OnlySettings.class, listed.state()::with)
                                         .as(Kind.TABLE)
@@ -104,7 +104,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Done>> changeAliases(List<AliasAction> actions) {
+    public Reply<Outcome<Done>> changeAliases(List<AliasAction> actions) {
         List<Action> typed = actions.stream().map(HttpIndices::typed).toList();
         return ask(
                 Kind.SLOW,
@@ -128,7 +128,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Done>> refresh(String index) {
+    public Reply<Outcome<Done>> refresh(String index) {
         String path = path(index) + "/_refresh";
         return ask(
                 Kind.SLOW,
@@ -138,12 +138,12 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
 
     /** By default, the shards of a frozen index are left out, so that none is counted. */
     @Override
-    public Reply<Verdict<Long>> count(String index) {
+    public Reply<Outcome<Long>> count(String index) {
         String path = path(index) + "/_count";
-        return Verdict.then(
+        return Outcome.then(
                 ask(Kind.SLOW, Request.get(path, IndexJson.Shards.class, IndexJson.Shards::countedUnlessFrozen), index),
                 counted -> counted.isPresent()
-                        ? Reply.answer(new Verdict.Granted<>(counted.get()))
+                        ? Reply.answer(new Outcome.Accepted<>(counted.get()))
                         : ask(
                                 Kind.SLOW,
                                 Request.get(
@@ -154,7 +154,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Map<String, IndexOperations>>> operations(List<String> indices) {
+    public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices) {
         String path = "/" + ExactNameClient.encoded(indices) + "/_stats/docs?level=shards&filter_path=_shards,"
                 + "indices.*.uuid,indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no.max_seq_no";
         return ask(
@@ -164,7 +164,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<List<ShardRecovery>>> recoveries(List<String> indices) {
+    public Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> indices) {
         return client.askInParts(indices, part -> Request.getMap(
                         "/" + ExactNameClient.encoded(part) + "/_recovery",
                         IndexJson.Recoveries.class,
@@ -174,7 +174,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
 
     /** Some versions leave empty parts of the routing table out when a filter reaches into it. */
     @Override
-    public Reply<Verdict<List<IndexShards>>> shardStates(List<String> indices) {
+    public Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices) {
         return client.askInParts(
                 indices,
                 part -> Request.get(
@@ -188,7 +188,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
+    public Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         new TreeMap<>(settings).forEach((key, value) -> json.put(key, value.orElse(null)));
         String path = path(index) + "/_settings?master_timeout=20s&timeout=20s&expand_wildcards=none";
@@ -196,13 +196,13 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Done>> allowWrites(String index) {
+    public Reply<Outcome<Done>> allowWrites(String index) {
         return putSettings(index, Map.of("index.blocks.write", Optional.empty()));
     }
 
     /** Versions differ in how many shards of the closed index they wait for. */
     @Override
-    public Reply<Verdict<Done>> close(String index) {
+    public Reply<Outcome<Done>> close(String index) {
         return ask(
                 Kind.SLOW,
                 Request.confirmed(ONE, es -> {
@@ -217,7 +217,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Done>> open(String index) {
+    public Reply<Outcome<Done>> open(String index) {
         return ask(
                 Kind.SLOW,
                 Request.confirmed(ONE, es -> es.indices()
@@ -227,7 +227,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<Deletion>> deleteIndex(String index) {
+    public Reply<Outcome<Deletion>> deleteIndex(String index) {
         return ask(
                 Kind.SLOW,
                 Request.confirmed(ONE, es -> es.indices()
@@ -240,7 +240,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
 
     /** Some servers refuse all parameters here. */
     @Override
-    public Reply<Verdict<Deletion>> deleteDataStream(String name) {
+    public Reply<Outcome<Deletion>> deleteDataStream(String name) {
         Request<Deletion> request = Request.confirmed(Map.of(), es -> es.indices()
                         .deleteDataStream(delete -> delete.name(name))
                         .acknowledged())
@@ -252,7 +252,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<WriteBlock>> blockWrites(String index) {
+    public Reply<Outcome<WriteBlock>> blockWrites(String index) {
         Request<WriteBlock> request = Request.typed(
                 ONE,
                 es -> blocked(
@@ -271,8 +271,8 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     /** A server that does not support the request refuses it, too. */
-    private <T> Reply<Verdict<T>> askWhatMayBeUnknown(Request<T> request, String name) {
-        Request<Verdict<T>> refusable = request.as(Kind.SLOW).refusable();
+    private <T> Reply<Outcome<T>> askWhatMayBeUnknown(Request<T> request, String name) {
+        Request<Outcome<T>> refusable = request.as(Kind.SLOW).refusable();
         return client.ask(
                 refusable.accepting(error -> error.isNoSuchRequest()
                         ? Optional.of(new Refused<>(ErrorResponse.ofUnknown(error)))
@@ -281,7 +281,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Room> capacity() {
+    public Reply<ClusterCapacity> capacity() {
         String settings = HttpElasticsearch.SETTINGS_WITH_SHARD_LIMIT;
         String disks = "/_nodes/stats/fs?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.roles,nodes.*.fs.total";
         String open = "/_cluster/health?master_timeout=3s&timeout=3s&expand_wildcards=open,hidden";
@@ -317,24 +317,24 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
     }
 
     @Override
-    public Reply<Verdict<List<Document>>> sample(String index, int size) {
+    public Reply<Outcome<List<Document>>> sample(String index, int size) {
         String path = path(index) + "/_search?allow_partial_search_results=false";
         Optional<String> search = Optional.of(DocumentJson.sampleQuery(size));
-        return Verdict.then(
-                ask(Kind.SLOW, Request.post(path, search, DocumentJson.Drawn.class, sampled -> sampled.of(index)), index),
+        return Outcome.then(
+                ask(Kind.SLOW, Request.post(path, search, DocumentJson.Sampled.class, sampled -> sampled.of(index)), index),
                 keys -> read(index, keys));
     }
 
     @Override
-    public Reply<Verdict<Documents>> documents(String index, List<DocumentKey> keys) {
-        return Verdict.map(read(index, keys), found -> {
+    public Reply<Outcome<Documents>> documents(String index, List<DocumentKey> keys) {
+        return Outcome.map(read(index, keys), found -> {
             Set<DocumentKey> there = found.stream().map(Document::key).collect(Collectors.toSet());
             return new Documents(
                     found, keys.stream().filter(key -> !there.contains(key)).toList());
         });
     }
 
-    private Reply<Verdict<List<Document>>> read(String index, List<DocumentKey> keys) {
+    private Reply<Outcome<List<Document>>> read(String index, List<DocumentKey> keys) {
         List<Request<List<Document>>> parts = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += AT_ONCE) {
             List<DocumentKey> part = keys.subList(from, Math.min(from + AT_ONCE, keys.size()));

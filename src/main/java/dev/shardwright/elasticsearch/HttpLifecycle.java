@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.Limits.Kind;
 import dev.shardwright.elasticsearch.Reply.Answer;
-import dev.shardwright.elasticsearch.Verdict.Granted;
+import dev.shardwright.elasticsearch.Outcome.Accepted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ abstract sealed class HttpLifecycle extends HttpIndices implements LifecycleApi 
     }
 
     @Override
-    public Reply<Verdict<Done>> merge(String index) {
+    public Reply<Outcome<Done>> merge(String index) {
         String path = "/" + ExactNameClient.encoded(index) + "/_forcemerge?max_num_segments=1";
         return ask(
                 Kind.SLOW,
@@ -39,7 +39,7 @@ abstract sealed class HttpLifecycle extends HttpIndices implements LifecycleApi 
     }
 
     @Override
-    public Reply<Verdict<List<IndexSegments>>> segments(List<String> indices) {
+    public Reply<Outcome<List<IndexSegments>>> segments(List<String> indices) {
         return client.askInParts(indices, part -> Request.get(
                         "/" + ExactNameClient.encoded(part) + "/_stats/segments,store?level=shards"
                                 + "&filter_path=_shards,indices.*.shards.*.routing.node,"
@@ -60,17 +60,17 @@ abstract sealed class HttpLifecycle extends HttpIndices implements LifecycleApi 
 
     /** Amazon's service with Elasticsearch has an older path. Elasticsearch itself has neither, and no such policies. */
     @Override
-    public Reply<Verdict<List<IndexPolicy>>> policies(List<String> indices) {
-        Reply<Verdict<List<IndexPolicy>>> now = policies("/_plugins", indices);
-        Reply<Verdict<List<IndexPolicy>>> reply = isNone(now) ? policies("/_opendistro", indices) : now;
+    public Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices) {
+        Reply<Outcome<List<IndexPolicy>>> now = policies("/_plugins", indices);
+        Reply<Outcome<List<IndexPolicy>>> reply = isNone(now) ? policies("/_opendistro", indices) : now;
         return isNone(reply)
-                ? Reply.answer(new Granted<>(indices.stream()
+                ? Reply.answer(new Accepted<>(indices.stream()
                         .map(index -> new IndexPolicy(index, Optional.empty()))
                         .toList()))
                 : reply;
     }
 
-    private Reply<Verdict<List<IndexPolicy>>> policies(String plugins, List<String> indices) {
+    private Reply<Outcome<List<IndexPolicy>>> policies(String plugins, List<String> indices) {
         return client.askInParts(indices, part -> Request.getMap(
                         plugins + "/_ism/explain/" + ExactNameClient.encoded(part),
                         JsonNode.class,
@@ -80,13 +80,13 @@ abstract sealed class HttpLifecycle extends HttpIndices implements LifecycleApi 
     }
 
     /** An answer is never empty. */
-    private static boolean isNone(Reply<Verdict<List<IndexPolicy>>> reply) {
-        return reply instanceof Answer<Verdict<List<IndexPolicy>>>(Granted<List<IndexPolicy>>(var list))
+    private static boolean isNone(Reply<Outcome<List<IndexPolicy>>> reply) {
+        return reply instanceof Answer<Outcome<List<IndexPolicy>>>(Accepted<List<IndexPolicy>>(var list))
                 && list.isEmpty();
     }
 
     @Override
-    public Reply<Verdict<List<NewestDate>>> newestDates(List<String> indices, String field) {
+    public Reply<Outcome<List<NewestDate>>> newestDates(List<String> indices, String field) {
         return client.askInParts(indices, part -> Request.post(
                         "/" + ExactNameClient.encoded(part) + "/_search?allow_partial_search_results=false",
                         Optional.of(newest(field, part.size()).toString()),

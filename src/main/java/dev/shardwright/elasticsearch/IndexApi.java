@@ -23,7 +23,7 @@ public interface IndexApi {
      *     and aliases mean their indices. An empty list means all. The server refuses more than some 3,000 characters.
      *     For one backing index of a data stream, the answer may contain all of them.
      */
-    Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions);
+    Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions);
 
     /** All data streams; none where the server does not support them. */
     Reply<List<DataStreamInfo>> dataStreams();
@@ -32,55 +32,55 @@ public interface IndexApi {
     Reply<List<AliasInfo>> aliases();
 
     /** Makes all of these changes together, or none. */
-    Reply<Verdict<Done>> changeAliases(List<AliasAction> actions);
+    Reply<Outcome<Done>> changeAliases(List<AliasAction> actions);
 
     /** Makes all documents of an index visible to searches. */
-    Reply<Verdict<Done>> refresh(String index);
+    Reply<Outcome<Done>> refresh(String index);
 
     /** The number of root documents in an index. Fails unless all shards answer. */
-    Reply<Verdict<Long>> count(String index);
+    Reply<Outcome<Long>> count(String index);
 
     /** The number of operations on each index. Indices whose shards did not answer are missing. */
-    Reply<Verdict<Map<String, IndexOperations>>> operations(List<String> indices);
+    Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices);
 
     /**
      * Recoveries of shard copies, complete or in progress. Those that have not begun, or whose node did not answer, are
      * missing: only {@link #shardStates} shows whether all copies are started. Refused when an index does not exist.
      */
-    Reply<Verdict<List<ShardRecovery>>> recoveries(List<String> indices);
+    Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> indices);
 
     /** All shard copies of each index, in the order of the names. Refused when an index does not exist. */
-    Reply<Verdict<List<IndexShards>>> shardStates(List<String> indices);
+    Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices);
 
     /**
      * Changes settings of an index.
      *
      * @param settings by key, with the prefix {@code index.}; an empty value restores the default
      */
-    Reply<Verdict<Done>> putSettings(String index, Map<String, Optional<String>> settings);
+    Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings);
 
-    Reply<Verdict<Done>> close(String index);
+    Reply<Outcome<Done>> close(String index);
 
     /** Opens an index, and does not wait for its shards. */
-    Reply<Verdict<Done>> open(String index);
+    Reply<Outcome<Done>> open(String index);
 
     /** Deletes an index, if it exists. */
-    Reply<Verdict<Deletion>> deleteIndex(String index);
+    Reply<Outcome<Deletion>> deleteIndex(String index);
 
     /** Deletes a data stream with its indices, if it exists. Refused where the server does not support data streams. */
-    Reply<Verdict<Deletion>> deleteDataStream(String name);
+    Reply<Outcome<Deletion>> deleteDataStream(String name);
 
     /**
      * Blocks writes to an index, and returns when all writes in progress have ended. After a failure the index may be
      * blocked or not. Refused by servers before 7.9, and for the write index of a data stream.
      */
-    Reply<Verdict<WriteBlock>> blockWrites(String index);
+    Reply<Outcome<WriteBlock>> blockWrites(String index);
 
     /** Removes the write block of an index. */
-    Reply<Verdict<Done>> allowWrites(String index);
+    Reply<Outcome<Done>> allowWrites(String index);
 
     /** How much a restore can add to the cluster. */
-    Reply<Room> capacity();
+    Reply<ClusterCapacity> capacity();
 
     /** What restored indices may need in the cluster. */
     Reply<ClusterFeatures> features();
@@ -91,10 +91,10 @@ public interface IndexApi {
      *
      * @param size at most 10,000. Twenty documents must be smaller than 16 MiB
      */
-    Reply<Verdict<List<Document>>> sample(String index, int size);
+    Reply<Outcome<List<Document>>> sample(String index, int size);
 
     /** Documents by their keys, also those that searches do not see yet. Twenty must be smaller than 16 MiB. */
-    Reply<Verdict<Documents>> documents(String index, List<DocumentKey> keys);
+    Reply<Outcome<Documents>> documents(String index, List<DocumentKey> keys);
 
     enum Deletion {
         DELETED,

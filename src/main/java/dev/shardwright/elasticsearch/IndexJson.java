@@ -31,7 +31,7 @@ final class IndexJson {
 
         /** The filter removes empty lists of aliases. */
         record Index(
-                String state, Optional<Boolean> system, Optional<List<String>> aliases, Optional<Settings> settings) {}
+                String state, Optional<Boolean> system, Optional<List<String>> aliases, Optional<FlatSettings> settings) {}
 
         /**
          * The indices, if the answer has their settings.
@@ -61,9 +61,9 @@ final class IndexJson {
             return list;
         }
 
-        record OnlySettings(Settings settings) {}
+        record OnlySettings(FlatSettings settings) {}
 
-        private static IndexDetails details(String name, Index index, Settings settings) {
+        private static IndexDetails details(String name, Index index, FlatSettings settings) {
             require(index.state.equals("open") || index.state.equals("close"), "an index has an unknown state");
             return new IndexDetails(
                     name,
@@ -147,7 +147,7 @@ final class IndexJson {
     }
 
     /** A refresh ignores unassigned copies. Only the numbers in the answer show this. */
-    record Shards(@JsonProperty("_shards") ClusterJson.Tally responses, Optional<Long> count) {
+    record Shards(@JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Long> count) {
         Done refreshed() {
             require(responses.failed() == 0, responses.failed() + " of " + responses.total() + " shards failed");
             return new Done();
@@ -163,7 +163,7 @@ final class IndexJson {
         }
     }
 
-    record Operations(@JsonProperty("_shards") ClusterJson.Tally responses, Optional<Map<String, CountedIndex>> indices) {
+    record Operations(@JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, CountedIndex>> indices) {
         record CountedIndex(String uuid, Map<String, List<Copy>> shards) {}
 
         record Copy(Role routing, Optional<SequenceNumber> seqNo) {}

@@ -21,19 +21,19 @@ public interface LifecycleApi {
      * Merges each shard of an index to one segment. This can take hours, and continues when the time limit of the call has
      * ended: {@link #isMerging} shows when it has finished.
      */
-    Reply<Verdict<Done>> merge(String index);
+    Reply<Outcome<Done>> merge(String index);
 
     /** The segments of open indices. Indices whose shards did not answer are missing. */
-    Reply<Verdict<List<IndexSegments>>> segments(List<String> indices);
+    Reply<Outcome<List<IndexSegments>>> segments(List<String> indices);
 
     /** When each index was rolled over, so that an alias or a data stream has another write index since then. */
     Reply<Map<String, Instant>> rollovers();
 
     /** The policies of OpenSearch's Index State Management. Indices that the server does not list are missing. */
-    Reply<Verdict<List<IndexPolicy>>> policies(List<String> indices);
+    Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices);
 
     /** The newest value of a date field in open indices. Indices without a date in this field are missing. */
-    Reply<Verdict<List<NewestDate>>> newestDates(List<String> indices, String field);
+    Reply<Outcome<List<NewestDate>>> newestDates(List<String> indices, String field);
 
     /**
      * The segments of an index.

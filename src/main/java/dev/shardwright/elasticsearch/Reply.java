@@ -15,7 +15,7 @@ public sealed interface Reply<T> {
      * @param problem what kind
      * @param message one sentence with the address; at most 300 characters, without secrets
      */
-    record Failure<T>(Problem problem, String message) implements Reply<T> {
+    record Failure<T>(FailureKind problem, String message) implements Reply<T> {
         private static final int LIMIT = 300;
 
         public Failure {
@@ -27,7 +27,7 @@ public sealed interface Reply<T> {
         return new Answer<>(value);
     }
 
-    static <T> Reply<T> failure(Problem problem, String message) {
+    static <T> Reply<T> failure(FailureKind problem, String message) {
         return new Failure<>(problem, message);
     }
 
@@ -35,7 +35,7 @@ public sealed interface Reply<T> {
     default <R> Reply<R> then(Function<? super T, Reply<R>> next) {
         return switch (this) {
             case Answer<T>(T value) -> next.apply(value);
-            case Failure<T>(Problem problem, String message) -> failure(problem, message);
+            case Failure<T>(FailureKind problem, String message) -> failure(problem, message);
         };
     }
 

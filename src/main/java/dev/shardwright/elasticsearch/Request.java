@@ -5,8 +5,8 @@ import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.Verdict.Granted;
-import dev.shardwright.elasticsearch.Verdict.Refused;
+import dev.shardwright.elasticsearch.Outcome.Accepted;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -122,11 +122,11 @@ record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind, boole
     }
 
     /** The same, where a refusal is an answer, too. */
-    Request<Verdict<T>> refusable() {
+    Request<Outcome<T>> refusable() {
         return new Request<>(
-                node -> new Granted<>(call.at(node)),
-                error -> errors.read(error).<Verdict<T>>map(Granted::new).or(() -> ErrorResponse.of(error)
-                        .<Verdict<T>>map(Refused::new)),
+                node -> new Accepted<>(call.at(node)),
+                error -> errors.read(error).<Outcome<T>>map(Accepted::new).or(() -> ErrorResponse.of(error)
+                        .<Outcome<T>>map(Refused::new)),
                 kind,
                 true);
     }

@@ -3,7 +3,7 @@ package dev.shardwright.elasticsearch;
 import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.shardwright.elasticsearch.Room.Watermark;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The settings of a cluster. */
 record SettingsJson(
-        Settings persistent, @JsonProperty("transient") Settings temporary, Settings defaults) {
+        FlatSettings persistent, @JsonProperty("transient") FlatSettings temporary, FlatSettings defaults) {
     private static final String SHARDS_PER_NODE = "cluster.max_shards_per_node";
 
     ClusterSettings allocation() {
@@ -30,12 +30,12 @@ record SettingsJson(
     }
 
     /** How much a restore can add to the cluster. */
-    Room capacity(List<NodeDisk> disks, long openShards) {
+    ClusterCapacity capacity(List<NodeDisk> disks, long openShards) {
         ClusterSettings settings = allocation();
         // In some versions, the watermarks are not used if there is only one data node.
         boolean marked = !isFalse(settings, "disk.threshold_enabled")
                 && (disks.size() > 1 || !isFalse(settings, "disk.watermark.enable_for_single_data_node"));
-        return new Room(
+        return new ClusterCapacity(
                 disks,
                 watermark("low", settings, marked),
                 watermark("high", settings, marked),

@@ -22,37 +22,37 @@ public interface SnapshotApi {
      *
      * @param type {@code s3}, {@code fs} and so on
      */
-    Reply<Verdict<Done>> putRepository(String name, String type, Map<String, String> settings);
+    Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings);
 
     /** The registration of a repository; empty when there is none. */
     Reply<Optional<RepositoryInfo>> repository(String name);
 
     /** Removes the registration of a repository, if there is one. Its content stays. */
-    Reply<Verdict<Done>> deleteRepository(String name);
+    Reply<Outcome<Done>> deleteRepository(String name);
 
     /** Makes every node that needs the repository use it. Refused when one of them cannot. */
-    Reply<Verdict<List<VerifiedNode>>> verifyRepository(String name);
+    Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name);
 
     /** Starts a snapshot, and does not wait for its end. */
-    Reply<Verdict<Done>> startSnapshot(String repository, String name, NewSnapshot snapshot);
+    Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot snapshot);
 
     /** A snapshot, complete or in progress; empty when there is none of this name. */
-    Reply<Verdict<Optional<SnapshotInfo>>> snapshot(String repository, String name);
+    Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name);
 
     /** All snapshots of a repository, also those in progress. */
-    Reply<Verdict<List<SnapshotInfo>>> snapshots(String repository);
+    Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository);
 
     /** The newest snapshots of a repository, also those in progress. Only Elasticsearch since 7.14 has this request. */
-    Reply<Verdict<List<SnapshotInfo>>> newestSnapshots(String repository, int most);
+    Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most);
 
     /** The progress of a snapshot; empty when there is none of this name. Expensive when the snapshot is complete. */
-    Reply<Verdict<Optional<SnapshotProgress>>> progress(String repository, String name);
+    Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name);
 
     /** Deletes a snapshot, if it exists. One in progress is cancelled. */
-    Reply<Verdict<Done>> deleteSnapshot(String repository, String name);
+    Reply<Outcome<Done>> deleteSnapshot(String repository, String name);
 
     /** Starts a restore, and does not wait for its end. Nothing is restored unless all of it can start. */
-    Reply<Verdict<Done>> startRestore(String repository, String snapshot, NewRestore restore);
+    Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore);
 
     /** A node that has shown that it can use a repository. */
     record VerifiedNode(String id, String name) {}

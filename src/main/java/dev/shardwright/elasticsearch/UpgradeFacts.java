@@ -10,7 +10,7 @@ import java.util.Map;
  * @param capacity the free disk space of the data nodes
  * @param deprecations what Elasticsearch itself reports
  */
-public record UpgradeFacts(List<Index> indices, Room capacity, Deprecations deprecations) {
+public record UpgradeFacts(List<Index> indices, ClusterCapacity capacity, Deprecations deprecations) {
     /**
      * An index.
      *

@@ -3,8 +3,8 @@ package dev.shardwright.elasticsearch;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.Limits.Kind;
 import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Verdict.Granted;
-import dev.shardwright.elasticsearch.Verdict.Refused;
+import dev.shardwright.elasticsearch.Outcome.Accepted;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,10 +27,10 @@ public final class UpgradeFactsReader {
 
     private static Reply<List<UpgradeFacts.Index>> indices(HttpData cluster) {
         return named("settings of the indices", cluster.indices(List.of())).then(outcome -> switch (outcome) {
-            case Granted<List<IndexDetails>>(var all) ->
+            case Accepted<List<IndexDetails>>(var all) ->
                 Reply.answer(all.stream().map(UpgradeFacts.Index::of).toList());
             case Refused<List<IndexDetails>>(var why) ->
-                Reply.failure(Problem.UNEXPECTED, "settings of the indices: " + why.type() + ": " + why.reason());
+                Reply.failure(FailureKind.UNEXPECTED, "settings of the indices: " + why.type() + ": " + why.reason());
         });
     }
 
@@ -43,7 +43,7 @@ public final class UpgradeFactsReader {
     }
 
     private static <T> Reply<T> named(String request, Reply<T> reply) {
-        return reply instanceof Failure<T>(Problem problem, String message)
+        return reply instanceof Failure<T>(FailureKind problem, String message)
                 ? Reply.failure(problem, request + ": " + message)
                 : reply;
     }

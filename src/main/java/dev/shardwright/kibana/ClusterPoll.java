@@ -6,10 +6,10 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.HttpData;
 import dev.shardwright.elasticsearch.HttpElasticsearch;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Target;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kubernetes.BackgroundReads;
 import dev.shardwright.kubernetes.ElasticVersion;
@@ -40,7 +40,7 @@ final class ClusterPoll {
      * @param login a user that every node must accept; empty if there is none to check
      * @param savedObjects whether to look for saved objects
      */
-    record Question(Target target, Optional<Login> login, boolean savedObjects) {}
+    record Query(Target target, Optional<Login> login, boolean savedObjects) {}
 
     /**
      * The state of the cluster.
@@ -55,7 +55,7 @@ final class ClusterPoll {
      * The last answer to this question; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
      * again.
      */
-    Optional<Reply<State>> latest(ResourceID kibana, Question query, Duration lasts) {
+    Optional<Reply<State>> latest(ResourceID kibana, Query query, Duration lasts) {
         return answers.read(kibana, query, lasts, before -> ask(query));
     }
 
@@ -63,21 +63,21 @@ final class ClusterPoll {
         answers.forget(kibana);
     }
 
-    private static Reply<State> ask(Question query) {
+    private static Reply<State> ask(Query query) {
         try (HttpElasticsearch cluster = new HttpElasticsearch(query.target())) {
             return cluster.health().then(health -> cluster.versions().then(nodes -> state(query, health, nodes)));
         } catch (RuntimeException e) { // for example, ca.crt has no certificate
-            return Reply.failure(Problem.UNEXPECTED, String.valueOf(e.getMessage()));
+            return Reply.failure(FailureKind.UNEXPECTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Reply<State> state(Question query, ClusterHealth health, List<NodeVersion> nodes) {
+    private static Reply<State> state(Query query, ClusterHealth health, List<NodeVersion> nodes) {
         List<ElasticVersion> versions = nodes.stream()
                 .flatMap(node -> ElasticVersion.parse(node.version()).stream())
                 .toList();
         if (versions.isEmpty() || versions.size() < health.numberOfNodes()) {
             return Reply.failure(
-                    Problem.MALFORMED,
+                    FailureKind.MALFORMED,
                     "only " + versions.size() + " of " + health.numberOfNodes() + " nodes report their version");
         }
         boolean accepted = query.login()
@@ -112,14 +112,14 @@ final class ClusterPoll {
         return answers.stream().anyMatch(answer -> answer.asOptional().isPresent())
                 && answers.stream()
                         .noneMatch(answer -> answer instanceof Reply.Failure<ClusterHealth>(var problem, var message)
-                                && (problem == Problem.UNAUTHORIZED || problem == Problem.FORBIDDEN));
+                                && (problem == FailureKind.UNAUTHORIZED || problem == FailureKind.FORBIDDEN));
     }
 
     private static Optional<Boolean> savedObjects(Target target) {
         try (HttpData cluster = new HttpData(target)) {
             return cluster.indices(INDICES).asOptional().flatMap(outcome -> switch (outcome) {
-                case Verdict.Granted<List<IndexDetails>>(var found) -> Optional.of(!found.isEmpty());
-                case Verdict.Refused<List<IndexDetails>> refused -> Optional.<Boolean>empty();
+                case Outcome.Accepted<List<IndexDetails>>(var found) -> Optional.of(!found.isEmpty());
+                case Outcome.Refused<List<IndexDetails>> refused -> Optional.<Boolean>empty();
             });
         }
     }

@@ -5,7 +5,7 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.cluster.ClusterResources;
-import dev.shardwright.cluster.resources.Settings;
+import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.cluster.security.Passwords;
 import dev.shardwright.cluster.security.SecretData;
 import dev.shardwright.elasticsearch.Target;
@@ -53,7 +53,7 @@ record KibanaConfiguration(
     /** The configuration for this version; empty if Kibana cannot start yet. */
     Optional<Rendering> of(ElasticVersion version) {
         KibanaSpec spec = view.spec();
-        SettingsRule.problem("spec.config", Settings.flatten(spec.config()).keySet(), Optional.of(version))
+        SettingsRule.problem("spec.config", YmlSettings.flatten(spec.config()).keySet(), Optional.of(version))
                 .ifPresent(obstacles::add);
         PodTemplateRule.problem(spec.podTemplate()).ifPresent(obstacles::add);
         Map<String, String> secure = secureSettings(version);
@@ -125,7 +125,7 @@ record KibanaConfiguration(
                 view.deployed().flatMap(d -> KibanaYml.keys(d.yml())),
                 secure.getOrDefault(
                         KeysRule.EARLIER,
-                        String.valueOf(Settings.flatten(spec.config()).get(KeysRule.EARLIER))),
+                        String.valueOf(YmlSettings.flatten(spec.config()).get(KeysRule.EARLIER))),
                 savedObjects,
                 view.mayNeedKeys() ? keysOfEarlier() : Optional.empty());
         return switch (rule) {

@@ -47,7 +47,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Reconciles a Kibana. The work is in {@link KibanaPass}. */
+/** Reconciles a Kibana. The work is in {@link KibanaReconciliation}. */
 @ControllerConfiguration(
         name = "kibana",
         fieldManager = "shardwright",
@@ -69,7 +69,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
     private final StatusApply<Kibana, KibanaStatus> statuses;
     private final EventWriter events;
     private final ErrorReporter<Kibana, KibanaStatus> errors;
-    private KibanaTools tools;
+    private KibanaContext tools;
 
     /**
      * Creates the reconciler.
@@ -98,7 +98,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
         LabelledObjects<Kibana> objects = new LabelledObjects<>(context, Kibana.class, Labels.KIBANA);
         KINDS.forEach(kind -> objects.add(kind, Labels.KIBANA, object -> {}));
         KubernetesApi api = new ClientKubernetesApi(client);
-        tools = new KibanaTools(
+        tools = new KibanaContext(
                 client,
                 api,
                 new Applier(api, objects),
@@ -122,7 +122,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
                 return UpdateControl.noUpdate(); // Kubernetes deletes its objects
             }
             Instant now = clock.instant();
-            KibanaPass.Result result = new KibanaPass(tools, kibana, now).run();
+            KibanaReconciliation.Result result = new KibanaReconciliation(tools, kibana, now).run();
             result.status().filter(status -> !status.equals(kibana.getStatus())).ifPresent(status -> {
                 statuses.write(kibana, status, context);
                 writeEvents(kibana, status, now);

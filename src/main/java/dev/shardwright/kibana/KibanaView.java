@@ -34,13 +34,13 @@ import java.util.TreeSet;
  * @param rollout its pods
  */
 record KibanaView(
-        KibanaTools tools,
+        KibanaContext tools,
         Kibana kibana,
         Map<String, Optional<Secret>> secrets,
         Optional<Rendering> deployed,
         Rollout rollout) {
 
-    static KibanaView of(KibanaTools tools, Kibana kibana) {
+    static KibanaView of(KibanaContext tools, Kibana kibana) {
         String config = KibanaNames.config(kibana.getMetadata().getName());
         return new KibanaView(
                 tools,
@@ -121,7 +121,7 @@ record KibanaView(
     }
 
     private static <T extends HasMetadata> Optional<T> own(
-            KibanaTools tools, Kibana kibana, Class<T> kind, String object) {
+            KibanaContext tools, Kibana kibana, Class<T> kind, String object) {
         return tools.objects()
                 .get(kind, kibana.getMetadata().getNamespace(), object)
                 .filter(o -> Ownership.by(kibana, o));

@@ -8,7 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.kibana.plan.Finding;
-import dev.shardwright.kibana.plan.SnapshotRule;
+import dev.shardwright.kibana.plan.UpgradeSnapshotRule;
 import dev.shardwright.kubernetes.ApiErrors;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.ElasticVersion;
@@ -41,10 +41,10 @@ record UpgradeSnapshot(KubernetesClient client, Kibana kibana) {
                         client.resources(SnapshotRepository.class).inNamespace(namespace).list().getItems().stream()
                                 .filter(r -> kibana.getSpec().sharesClusterWith(r.getSpec()))
                                 .toList());
-        return switch (SnapshotRule.decide(name, taken, repositories)) {
-            case SnapshotRule.Proceed proceed -> Optional.empty();
-            case SnapshotRule.Hold(Finding why) -> Optional.of(why);
-            case SnapshotRule.Take(String repository) -> {
+        return switch (UpgradeSnapshotRule.decide(name, taken, repositories)) {
+            case UpgradeSnapshotRule.Proceed proceed -> Optional.empty();
+            case UpgradeSnapshotRule.Hold(Finding why) -> Optional.of(why);
+            case UpgradeSnapshotRule.Take(String repository) -> {
                 create(name, repository);
                 yield Optional.of(new Finding(
                         KibanaReason.TakingSnapshot,

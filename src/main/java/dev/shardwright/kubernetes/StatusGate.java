@@ -25,25 +25,25 @@ public final class StatusGate<S> {
         this.important = important;
     }
 
-    public sealed interface Verdict {
-        record Same() implements Verdict {}
+    public sealed interface Decision {
+        record Same() implements Decision {}
 
-        record Write() implements Verdict {}
+        record Write() implements Decision {}
 
         /** Decide again after this time. */
-        record Later(Duration after) implements Verdict {}
+        record Later(Duration after) implements Decision {}
     }
 
-    public Verdict decide(ResourceID id, Optional<S> written, S next, Instant now) {
+    public Decision decide(ResourceID id, Optional<S> written, S next, Instant now) {
         if (written.isPresent() && written.get().equals(next)) {
-            return new Verdict.Same();
+            return new Decision.Same();
         }
         Instant due = lastWrite.getOrDefault(id, Instant.MIN).plus(SMALL_STEPS);
         if (written.isEmpty() || !important.apply(written.get()).equals(important.apply(next)) || !now.isBefore(due)) {
             lastWrite.put(id, now);
-            return new Verdict.Write();
+            return new Decision.Write();
         }
-        return new Verdict.Later(Duration.between(now, due));
+        return new Decision.Later(Duration.between(now, due));
     }
 
     public void forget(ResourceID id) {

@@ -3,7 +3,7 @@ package dev.shardwright.lifecycle;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.LifecycleApi.IndexSegments;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import java.util.Optional;
 
 /** Changes indices only while the cluster has nothing else to do. */
@@ -38,7 +38,7 @@ final class ClusterRule {
      * Why an index cannot be merged now; empty if each disk has enough space. While a merge is in progress, the index needs
      * its space twice. Closing and deleting an index need no space, so full disks do not prevent them.
      */
-    static Optional<String> fullDisk(Room capacity, IndexSegments index) {
+    static Optional<String> fullDisk(ClusterCapacity capacity, IndexSegments index) {
         if (capacity.disks().isEmpty()) {
             return Optional.of("the cluster does not report its disks");
         }
@@ -49,7 +49,7 @@ final class ClusterRule {
                         + Math.ceilDiv(index.bytesOnNode() + disk.total() / PART, GIGABYTE) + " GB below it");
     }
 
-    private static long left(NodeDisk disk, Room capacity) {
+    private static long left(NodeDisk disk, ClusterCapacity capacity) {
         return disk.available() - capacity.low().free(disk.total());
     }
 }

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
 public final class IndexLifecycleReconciler
-        extends WorkflowReconciler<IndexLifecycle, IndexLifecycleStatus, KubernetesReferences> {
+        extends WorkflowReconciler<IndexLifecycle, IndexLifecycleStatus, KubernetesLifecycleReferences> {
     public IndexLifecycleReconciler(
             KubernetesClient client, InstantSource clock, ClusterDirectory directory, ConnectionPool connections) {
         super(
@@ -47,7 +47,7 @@ public final class IndexLifecycleReconciler
 
     @Override
     public List<EventSource<?, IndexLifecycle>> prepareEventSources(EventSourceContext<IndexLifecycle> context) {
-        references = new KubernetesReferences(client, clock, directory, signal::changed);
+        references = new KubernetesLifecycleReferences(client, clock, directory, signal::changed);
         directory.onChange(context.getPrimaryCache(), signal::changed);
         return List.of(signal);
     }

@@ -39,7 +39,7 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept) {
             IndexLifecycleSpec spec,
             ParsedSpec parsed,
             IndexFacts facts,
-            Supplier<RequiredSnapshot> requiredSnapshot,
+            Supplier<SnapshotLookup> requiredSnapshot,
             Map<String, Failure> failures,
             Instant now) {
         Planner planner = new Planner(spec, parsed, facts, requiredSnapshot, failures, now);
@@ -56,18 +56,18 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept) {
         private final IndexLifecycleSpec spec;
         private final ParsedSpec parsed;
         private final IndexFacts facts;
-        private final Supplier<RequiredSnapshot> source;
+        private final Supplier<SnapshotLookup> source;
         private final Map<String, Failure> failures;
         private final Instant now;
         private final List<Step> steps = new ArrayList<>();
         private final List<KeptIndex> kept = new ArrayList<>();
-        private RequiredSnapshot requiredSnapshot;
+        private SnapshotLookup requiredSnapshot;
 
         Planner(
                 IndexLifecycleSpec spec,
                 ParsedSpec parsed,
                 IndexFacts facts,
-                Supplier<RequiredSnapshot> requiredSnapshot,
+                Supplier<SnapshotLookup> requiredSnapshot,
                 Map<String, Failure> failures,
                 Instant now) {
             this.spec = spec;
@@ -142,17 +142,17 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept) {
                 requiredSnapshot = source.get();
             }
             switch (requiredSnapshot) {
-                case RequiredSnapshot.Missing(var why) -> keep(index, LifecycleReason.NotInSnapshot, why);
-                case RequiredSnapshot.Found found -> {
+                case SnapshotLookup.Missing(var why) -> keep(index, LifecycleReason.NotInSnapshot, why);
+                case SnapshotLookup.Found found -> {
                     if (!found.counts().indices().containsKey(index.name())) {
                         keep(
                                 index,
                                 LifecycleReason.NotInSnapshot,
-                                SnapshotRule.uncounted(index, found).orElseThrow());
+                                InSnapshotRule.uncounted(index, found).orElseThrow());
                     } else if (!index.open()) {
                         return Optional.of(new Step(Action.Open, index, deletion.at(), Optional.empty()));
                     } else {
-                        Optional<String> blocker = SnapshotRule.uncounted(index, found);
+                        Optional<String> blocker = InSnapshotRule.uncounted(index, found);
                         blocker.ifPresent(why -> keep(index, LifecycleReason.AwaitsSnapshot, why));
                         return blocker.isEmpty()
                                 ? Optional.of(new Step(Action.Delete, index, deletion.at(), Optional.of(found)))

@@ -11,11 +11,11 @@ import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.lifecycle.LifecyclePlan.Failure;
 import dev.shardwright.lifecycle.Step.Action;
@@ -69,14 +69,14 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             Set.of(SnapshotReason.Refused, SnapshotReason.UnexpectedAnswer);
 
     private final WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run;
-    private final References references;
+    private final LifecycleReferences references;
     private final TargetCluster cluster;
     private final Map<String, Failure> failures;
 
     /** @param failures the changes that have failed, by {@link Step#key} */
     LifecycleWorkflow(
             WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run,
-            References references,
+            LifecycleReferences references,
             TargetClusters clusters,
             Map<String, Failure> failures) {
         this.run = run;
@@ -203,7 +203,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
      */
     private void optimize(Step step, LifecyclePlan plan) {
         IndexDetails index = step.index();
-        Room capacity = cluster.ask(DataApi::capacity);
+        ClusterCapacity capacity = cluster.ask(DataApi::capacity);
         Optional<String> obstacle = cluster.require(api -> api.segments(List.of(index.name()))).stream()
                 .findFirst()
                 .map(segments -> ClusterRule.fullDisk(capacity, segments))
@@ -222,9 +222,9 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     }
 
     /** A merge can take longer than a request. */
-    private static Reply<Verdict<Done>> continuing(Reply<Verdict<Done>> reply) {
-        return reply instanceof Reply.Failure<Verdict<Done>>(var problem, var message) && problem == Problem.TIMED_OUT
-                ? Reply.answer(new Verdict.Granted<>(new Done()))
+    private static Reply<Outcome<Done>> continuing(Reply<Outcome<Done>> reply) {
+        return reply instanceof Reply.Failure<Outcome<Done>>(var problem, var message) && problem == FailureKind.TIMED_OUT
+                ? Reply.answer(new Outcome.Accepted<>(new Done()))
                 : reply;
     }
 
@@ -236,7 +236,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         }
         Optional<Counted> documents = step.requiredSnapshot().map(requiredSnapshot -> count(index));
         Optional<String> blocker = step.requiredSnapshot()
-                .flatMap(requiredSnapshot -> SnapshotRule.blocker(
+                .flatMap(requiredSnapshot -> InSnapshotRule.blocker(
                         index, requiredSnapshot, documents.orElseThrow(), stored(requiredSnapshot)));
         if (blocker.isPresent()) {
             failed(step, LifecycleReason.AwaitsSnapshot, blocker.get(), LATEST);
@@ -261,7 +261,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         return cluster.ask(new CountIndex(index.name(), index.shards(), CountIndex.Moment.After)::run);
     }
 
-    private Optional<SnapshotInfo> stored(RequiredSnapshot.Found requiredSnapshot) {
+    private Optional<SnapshotInfo> stored(SnapshotLookup.Found requiredSnapshot) {
         return cluster.require(api -> api.snapshot(
                 requiredSnapshot.repository(),
                 requiredSnapshot.snapshot().getStatus().snapshot()));
@@ -280,7 +280,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 documents
                         .map(counted -> ((Counted.Of) counted).count().documents())
                         .orElse(null),
-                step.requiredSnapshot().map(RequiredSnapshot.Found::name).orElse(null));
+                step.requiredSnapshot().map(SnapshotLookup.Found::name).orElse(null));
     }
 
     /** The change in the status, if it is of this kind. */
@@ -294,7 +294,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private boolean isMerging(IndexStep step) {
         boolean merging = cluster.ask(DataApi::isMerging);
         if (!merging) {
-            Verdict<Done> unused = cluster.ask(api -> api.refresh(step.index()));
+            Outcome<Done> unused = cluster.ask(api -> api.refresh(step.index()));
         }
         return merging;
     }

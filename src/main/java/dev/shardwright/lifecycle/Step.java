@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param at when the index reaches the age for it
  * @param requiredSnapshot the snapshot that must have the index before it is deleted; empty if none is required
  */
-record Step(Action action, IndexDetails index, Instant at, Optional<RequiredSnapshot.Found> requiredSnapshot) {
+record Step(Action action, IndexDetails index, Instant at, Optional<SnapshotLookup.Found> requiredSnapshot) {
     /** The changes, the most important one first. */
     enum Action {
         Delete,
@@ -25,7 +25,7 @@ record Step(Action action, IndexDetails index, Instant at, Optional<RequiredSnap
     String key() {
         return action + " " + index.uuid()
                 + requiredSnapshot
-                        .map(RequiredSnapshot.Found::name)
+                        .map(SnapshotLookup.Found::name)
                         .map(" "::concat)
                         .orElse("");
     }

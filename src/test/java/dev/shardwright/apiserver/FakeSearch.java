@@ -16,7 +16,7 @@ import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -82,10 +82,10 @@ final class FakeSearch implements AutoCloseable {
         }
 
         /** An answer of the fake, in the form of the REST API. */
-        static <T> Answer of(Reply<Verdict<T>> reply, Function<T, Object> json) {
+        static <T> Answer of(Reply<Outcome<T>> reply, Function<T, Object> json) {
             return switch (reply.asOptional().orElseThrow()) {
-                case Verdict.Granted<T>(var value) -> new Answer(200, json.apply(value));
-                case Verdict.Refused<T>(var why) -> refused(why.status(), why.type(), why.reason());
+                case Outcome.Accepted<T>(var value) -> new Answer(200, json.apply(value));
+                case Outcome.Refused<T>(var why) -> refused(why.status(), why.type(), why.reason());
             };
         }
     }

@@ -17,7 +17,7 @@ import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.Target;
 import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +39,10 @@ class FakeSearchTest {
         search.close();
     }
 
-    private static <T> T granted(Reply<Verdict<T>> reply) {
+    private static <T> T granted(Reply<Outcome<T>> reply) {
         assertThat(reply).isInstanceOf(Reply.Answer.class);
-        assertThat(reply.asOptional().orElseThrow()).isInstanceOf(Verdict.Granted.class);
-        return ((Verdict.Granted<T>) reply.asOptional().orElseThrow()).value();
+        assertThat(reply.asOptional().orElseThrow()).isInstanceOf(Outcome.Accepted.class);
+        return ((Outcome.Accepted<T>) reply.asOptional().orElseThrow()).value();
     }
 
     @Test

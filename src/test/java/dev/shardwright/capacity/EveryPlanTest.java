@@ -59,7 +59,7 @@ class EveryPlanTest {
             TimeBasedData data = timeBased(random, daily);
             TimeBasedData more = new TimeBasedData(
                     new ByteSize(daily.bytes() + random.nextLong(daily.bytes())),
-                    new Retention(
+                    new DataRetention(
                             data.retention().count() + random.nextInt(3),
                             data.retention().unit()),
                     data.period(),
@@ -113,7 +113,7 @@ class EveryPlanTest {
         Period period = PERIODS.get(random.nextInt(PERIODS.size()));
         return new TimeBasedData(
                 daily,
-                new Retention(1 + random.nextInt(60), random.nextBoolean() ? period : Period.Year),
+                new DataRetention(1 + random.nextInt(60), random.nextBoolean() ? period : Period.Year),
                 period,
                 random.nextInt(4),
                 random.nextBoolean(),

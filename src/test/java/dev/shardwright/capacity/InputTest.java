@@ -57,14 +57,14 @@ class InputTest {
         "1 year, Week, 53"
     })
     void retentionNeedsIndices(String text, Period period, long indices) {
-        assertThat(Retention.parse(text).indices(period)).isEqualTo(indices);
+        assertThat(DataRetention.parse(text).indices(period)).isEqualTo(indices);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "30", "d", "1.5y", "30h", "0d", "-3d", "36m", "99999999d"})
     void retentionIsRefusedAndQuoted(String text) {
         assertThatExceptionOfType(InvalidInputException.class)
-                .isThrownBy(() -> Retention.parse(text))
+                .isThrownBy(() -> DataRetention.parse(text))
                 .withMessageStartingWith("'" + text + "'");
     }
 
@@ -72,7 +72,7 @@ class InputTest {
     @CsvSource({"6d, Week", "29d, Month", "4w, Month", "11mo, Year", "364d, Year"})
     void retentionMustNotBeShorterThanAnIndexPeriod(String text, Period period) {
         assertThatExceptionOfType(InvalidInputException.class)
-                .isThrownBy(() -> Retention.parse(text).indices(period))
+                .isThrownBy(() -> DataRetention.parse(text).indices(period))
                 .withMessageContaining("shorter than the index period");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.certificates.LeafCheck.Reason;
-import dev.shardwright.certificates.SuppliedCertificate.Flaw;
+import dev.shardwright.certificates.SuppliedCertificate.Defect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,9 +53,9 @@ class CertificateChecksTest {
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW))
                 .isEmpty();
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW.plus(YEAR)))
-                .contains(Flaw.EXPIRED);
+                .contains(Defect.EXPIRED);
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW.minus(YEAR)))
-                .contains(Flaw.NOT_YET_VALID);
+                .contains(Defect.NOT_YET_VALID);
     }
 
     @RepeatedTest(2)
@@ -64,10 +64,10 @@ class CertificateChecksTest {
                 .isEmpty();
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.of("none"))
                         .problem(NOW))
-                .contains(Flaw.AUTHORITY_UNREADABLE);
-        assertThat(supplied(Optional.empty(), Optional.empty()).problem(NOW)).contains(Flaw.KEY_MISSING);
+                .contains(Defect.AUTHORITY_UNREADABLE);
+        assertThat(supplied(Optional.empty(), Optional.empty()).problem(NOW)).contains(Defect.KEY_MISSING);
         assertThat(supplied(Optional.of(TWIN.privateKeyPem()), Optional.empty()).problem(NOW))
-                .contains(Flaw.KEY_MISMATCH);
+                .contains(Defect.KEY_MISMATCH);
     }
 
     private static Optional<Reason> leaf(String key, Instant at) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.cluster.security.PasswordHash;
-import dev.shardwright.cluster.security.PasswordHash.UnfitPasswordException;
+import dev.shardwright.cluster.security.PasswordHash.InvalidPasswordException;
 import dev.shardwright.cluster.security.Passwords;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -56,8 +56,8 @@ class PasswordsTest {
         assertThat(PasswordHash.matches(longest + "x", PasswordHash.hash(longest)))
                 .isFalse();
         assertThatThrownBy(() -> PasswordHash.hash("ä".repeat(37)))
-                .isInstanceOf(UnfitPasswordException.class)
+                .isInstanceOf(InvalidPasswordException.class)
                 .hasMessageNotContaining("ä");
-        assertThatThrownBy(() -> PasswordHash.hash("")).isInstanceOf(UnfitPasswordException.class);
+        assertThatThrownBy(() -> PasswordHash.hash("")).isInstanceOf(InvalidPasswordException.class);
     }
 }

@@ -3,7 +3,7 @@ package dev.shardwright.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
-import dev.shardwright.certificates.SuppliedCertificate.Flaw;
+import dev.shardwright.certificates.SuppliedCertificate.Defect;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -32,7 +32,7 @@ class SuppliedCertificateTest {
     private static final String KEY = LEAF.privateKeyPem();
     private static final String CA = AUTHORITY.certificatePem();
 
-    private record Case(String name, String crt, String key, String ca, Instant now, Flaw flaw) {
+    private record Case(String name, String crt, String key, String ca, Instant now, Defect flaw) {
         @Override
         public String toString() {
             return name;
@@ -54,33 +54,33 @@ class SuppliedCertificateTest {
                 new Case("text around the blocks", "a comment\n" + CRT, "a comment\n" + KEY, CA, NOW, null),
                 new Case("several authorities", CRT, KEY, CA + STRANGER.certificatePem(), NOW, null),
                 new Case("until its end", CRT, KEY, CA, end.minusSeconds(1), null),
-                new Case("no certificate", null, KEY, CA, NOW, Flaw.CERTIFICATE_MISSING),
-                new Case("no key", CRT, null, CA, NOW, Flaw.KEY_MISSING),
-                new Case("no PEM", "<html>", KEY, CA, NOW, Flaw.CERTIFICATE_UNREADABLE),
-                new Case("cut certificate", CRT.substring(0, 200), KEY, CA, NOW, Flaw.CERTIFICATE_UNREADABLE),
-                new Case("cut in the chain", CRT + CA.substring(0, 200), KEY, CA, NOW, Flaw.CERTIFICATE_UNREADABLE),
-                new Case("key among the certificates", CRT + KEY, KEY, CA, NOW, Flaw.CERTIFICATE_UNREADABLE),
-                new Case("certificate and key mixed up", KEY, CRT, CA, NOW, Flaw.CERTIFICATE_UNREADABLE),
-                new Case("chain in the wrong order", CA + CRT, KEY, CA, NOW, Flaw.CHAIN_BROKEN),
-                new Case("chain of another", CRT + STRANGER.certificatePem(), KEY, CA, NOW, Flaw.CHAIN_BROKEN),
-                new Case("leaf twice", CRT + CRT, KEY, CA, NOW, Flaw.CHAIN_BROKEN),
-                new Case("no key in the key", CRT, "<html>", CA, NOW, Flaw.KEY_UNREADABLE),
-                new Case("cut key", CRT, KEY.substring(0, 60), CA, NOW, Flaw.KEY_UNREADABLE),
-                new Case("certificate before the key", CRT, CRT + KEY, CA, NOW, Flaw.KEY_UNREADABLE),
-                new Case("key with a password", CRT, encryptedPkcs8, CA, NOW, Flaw.KEY_UNREADABLE),
-                new Case("key with a password, older form", CRT, encryptedPkcs1, CA, NOW, Flaw.KEY_UNREADABLE),
+                new Case("no certificate", null, KEY, CA, NOW, Defect.CERTIFICATE_MISSING),
+                new Case("no key", CRT, null, CA, NOW, Defect.KEY_MISSING),
+                new Case("no PEM", "<html>", KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("cut certificate", CRT.substring(0, 200), KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("cut in the chain", CRT + CA.substring(0, 200), KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("key among the certificates", CRT + KEY, KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("certificate and key mixed up", KEY, CRT, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("chain in the wrong order", CA + CRT, KEY, CA, NOW, Defect.CHAIN_BROKEN),
+                new Case("chain of another", CRT + STRANGER.certificatePem(), KEY, CA, NOW, Defect.CHAIN_BROKEN),
+                new Case("leaf twice", CRT + CRT, KEY, CA, NOW, Defect.CHAIN_BROKEN),
+                new Case("no key in the key", CRT, "<html>", CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("cut key", CRT, KEY.substring(0, 60), CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("certificate before the key", CRT, CRT + KEY, CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("key with a password", CRT, encryptedPkcs8, CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("key with a password, older form", CRT, encryptedPkcs1, CA, NOW, Defect.KEY_UNREADABLE),
                 new Case(
                         "key of a kind that Elasticsearch does not know",
                         CRT,
                         pkcs8(edwards),
                         CA,
                         NOW,
-                        Flaw.KEY_UNREADABLE),
-                new Case("key of another", CRT, OTHER.privateKeyPem(), CA, NOW, Flaw.KEY_MISMATCH),
-                new Case("key of another kind", CRT, pkcs8(rsa), CA, NOW, Flaw.KEY_MISMATCH),
-                new Case("authority unreadable", CRT, KEY, "<html>", NOW, Flaw.AUTHORITY_UNREADABLE),
-                new Case("not yet", CRT, KEY, CA, NOW.minus(Duration.ofMinutes(11)), Flaw.NOT_YET_VALID),
-                new Case("no more", CRT, KEY, CA, end, Flaw.EXPIRED));
+                        Defect.KEY_UNREADABLE),
+                new Case("key of another", CRT, OTHER.privateKeyPem(), CA, NOW, Defect.KEY_MISMATCH),
+                new Case("key of another kind", CRT, pkcs8(rsa), CA, NOW, Defect.KEY_MISMATCH),
+                new Case("authority unreadable", CRT, KEY, "<html>", NOW, Defect.AUTHORITY_UNREADABLE),
+                new Case("not yet", CRT, KEY, CA, NOW.minus(Duration.ofMinutes(11)), Defect.NOT_YET_VALID),
+                new Case("no more", CRT, KEY, CA, end, Defect.EXPIRED));
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
@@ -89,7 +89,7 @@ public final class Answer {
     /** A node that says which pod it runs in. */
     public Answer inPod(String node, String podUid) {
         Node old = nodes.get(node);
-        nodes.put(node, new Node(node, old.id(), old.version(), old.roles(), Map.of(NodeView.POD_ATTRIBUTE, podUid)));
+        nodes.put(node, new Node(node, old.id(), old.version(), old.roles(), Map.of(Member.POD_ATTRIBUTE, podUid)));
         return this;
     }
 

@@ -6,7 +6,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.capacity.CapacityRisk;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
@@ -56,7 +56,7 @@ class CapacityWatchTest {
         Plan plan = Planner.plan(cluster, seen, now);
         Optional<CapacityRisk> risk = watch.of(cluster, seen, plan, now);
         status = Optional.of(StatusReport.of(new ReconcileResult(
-                cluster, seen, plan, List.of(), Fixtures.noCredentials(), List.of(), Interest.STEADY, risk, now)));
+                cluster, seen, plan, List.of(), Fixtures.noCredentials(), List.of(), PollMode.STEADY, risk, now)));
         return Conditions.find(status.get().conditions(), "CapacityAtRisk");
     }
 

@@ -6,10 +6,10 @@ import dev.shardwright.api.Autoscaling;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ReconcileResult;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ class DiskPollPolicyTest {
                         List.of(),
                         Fixtures.noCredentials(),
                         List.of(),
-                        Interest.STEADY,
+                        PollMode.STEADY,
                         Optional.empty(),
                         now));
     }
@@ -82,7 +82,7 @@ class DiskPollPolicyTest {
         assertThat(until(other, Answer.of(other).facts(), 0).orElseThrow())
                 .isBetween(Duration.ofMinutes(59), Duration.ofMinutes(80));
         assertThat(until(other, notRead, 10).orElseThrow()).isGreaterThan(Duration.ofMinutes(59));
-        assertThat(until(other, Fixtures.trouble(Problem.TIMED_OUT), 20)).isEmpty();
+        assertThat(until(other, Fixtures.trouble(FailureKind.TIMED_OUT), 20)).isEmpty();
         assertThat(until(other, ElasticsearchFacts.NONE, 20)).isEmpty();
     }
 
@@ -92,7 +92,7 @@ class DiskPollPolicyTest {
         ElasticCluster other = Fixtures.formed(Fixtures.cluster());
         ElasticsearchFacts notRead = Answer.of(other).detailsAge(null).facts();
         assertThat(until(other, notRead, 0)).contains(Duration.ZERO);
-        assertThat(until(other, Fixtures.trouble(Problem.TIMED_OUT), 10)).isEmpty();
+        assertThat(until(other, Fixtures.trouble(FailureKind.TIMED_OUT), 10)).isEmpty();
         assertThat(until(other, notRead, 20)).contains(Duration.ofSeconds(290));
         assertThat(until(other, notRead, 310)).contains(Duration.ZERO);
     }

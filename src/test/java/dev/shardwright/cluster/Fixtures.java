@@ -9,16 +9,16 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.Deprecations;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -58,7 +58,7 @@ public final class Fixtures {
     public static UpgradeFacts upgradeFacts(UpgradeFacts.Index... indices) {
         return new UpgradeFacts(
                 List.of(indices),
-                new Room(List.of(), new Room.Watermark.None(), new Room.Watermark.None(), 1000, 0, "all"),
+                new ClusterCapacity(List.of(), new ClusterCapacity.Watermark.None(), new ClusterCapacity.Watermark.None(), 1000, 0, "all"),
                 new Deprecations.Reported(List.of()));
     }
 
@@ -191,10 +191,10 @@ public final class Fixtures {
     }
 
     /** A failed poll after earlier good ones. */
-    public static ElasticsearchFacts trouble(Problem problem) {
+    public static ElasticsearchFacts trouble(FailureKind problem) {
         return new ElasticsearchFacts(
                 Optional.of(known(UUID, NODES, ClusterHealth.Status.GREEN)),
-                Optional.of(new Trouble(problem, "it is so", NOW.minusSeconds(30), NOW)));
+                Optional.of(new PollFailure(problem, "it is so", NOW.minusSeconds(30), NOW)));
     }
 
     /** Facts of now. */

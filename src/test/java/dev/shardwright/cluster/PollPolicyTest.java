@@ -2,7 +2,7 @@ package dev.shardwright.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import org.junit.jupiter.api.Test;
 
@@ -13,11 +13,11 @@ class PollPolicyTest {
     @Test
     void clusterThatWaitsForItsUserIsNotPolledEverySecond() {
         Scene scene = Scene.running("master 3 master", "data 3 data").changed();
-        assertThat(new PollPolicy().of(ID, scene.plan())).isEqualTo(Interest.CHANGING);
+        assertThat(new PollPolicy().of(ID, scene.plan())).isEqualTo(PollMode.CHANGING);
         assertThat(new PollPolicy().of(ID, scene.planKnowing("a Secret is missing")))
-                .isEqualTo(Interest.STEADY);
+                .isEqualTo(PollMode.STEADY);
         scene.pod("es-data-1", Pods::running);
         assertThat(new PollPolicy().of(ID, scene.planKnowing("a Secret is missing")))
-                .isEqualTo(Interest.ACTIVE);
+                .isEqualTo(PollMode.ACTIVE);
     }
 }

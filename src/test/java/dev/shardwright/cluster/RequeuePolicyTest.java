@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
@@ -33,7 +33,7 @@ class RequeuePolicyTest {
                 List.of(entry(replicas, storage)),
                 Fixtures.noCredentials(),
                 List.of(),
-                Interest.STEADY,
+                PollMode.STEADY,
                 Optional.empty(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report).filter(Duration.ofSeconds(1)::equals))
@@ -91,7 +91,7 @@ class RequeuePolicyTest {
                 List.of(),
                 Fixtures.noCredentials(),
                 List.of(),
-                Interest.STEADY,
+                PollMode.STEADY,
                 Optional.empty(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report))
@@ -132,7 +132,7 @@ class RequeuePolicyTest {
                 List.of(),
                 Fixtures.noCredentials(),
                 List.of(),
-                Interest.STEADY,
+                PollMode.STEADY,
                 Optional.empty(),
                 Fixtures.NOW);
         return new RequeuePolicy().after(new ResourceID("es", "ns"), report);

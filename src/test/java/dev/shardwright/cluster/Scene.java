@@ -12,7 +12,7 @@ import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -42,7 +42,7 @@ public final class Scene {
     private boolean formed = true;
     private final List<Consumer<Answer>> told = new ArrayList<>();
     private Optional<ElasticsearchFacts> facts = Optional.empty();
-    private Optional<ElasticsearchFacts.Trouble> failure = Optional.empty();
+    private Optional<ElasticsearchFacts.PollFailure> failure = Optional.empty();
     private final Map<String, UnaryOperator<Pods>> pods = new HashMap<>();
     private final Map<String, String> zones = new HashMap<>();
     private final Map<String, String> marks = new HashMap<>();
@@ -123,9 +123,9 @@ public final class Scene {
     }
 
     /** The last poll failed; what was known stands there. */
-    public Scene failing(Problem problem) {
+    public Scene failing(FailureKind problem) {
         failure = Optional.of(
-                new ElasticsearchFacts.Trouble(problem, "it is so", Fixtures.NOW.minusSeconds(1), Fixtures.NOW));
+                new ElasticsearchFacts.PollFailure(problem, "it is so", Fixtures.NOW.minusSeconds(1), Fixtures.NOW));
         return this;
     }
 
@@ -290,8 +290,8 @@ public final class Scene {
     public List<String> grown(String pool, String size) {
         wantedPools = wantedPools.replaceAll("(name: " + pool + ",.*size: )1Gi", "$1" + size);
         return plan().actions().stream()
-                .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).desired())
+                .filter(KubernetesAction.UpdateClaim.class::isInstance)
+                .map(e -> ((KubernetesAction.UpdateClaim) e).desired())
                 .filter(c -> new Quantity(size)
                         .equals(c.getSpec().getResources().getRequests().get("storage")))
                 .map(c -> Names.nodeOf(c.getMetadata().getName()))
@@ -341,8 +341,8 @@ public final class Scene {
     public Map<String, Optional<String>> marks() {
         Map<String, Optional<String>> all = new HashMap<>();
         plan().actions().stream()
-                .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).desired().getMetadata())
+                .filter(KubernetesAction.UpdateClaim.class::isInstance)
+                .map(e -> ((KubernetesAction.UpdateClaim) e).desired().getMetadata())
                 .forEach(m -> all.put(
                         Names.nodeOf(m.getName()),
                         Optional.ofNullable(m.getAnnotations().get(Labels.VOTE_WITHDRAWN))));

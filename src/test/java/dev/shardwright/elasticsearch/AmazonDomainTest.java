@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.amazon.AmazonDomain;
 import dev.shardwright.elasticsearch.AwsAuthentication.Keys;
 import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Verdict.Refused;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ class AmazonDomainTest {
     void everyRequest() {
         try (HttpData api = as(keys("AKIA", "secret"))) {
             assertThat(api.putRepository("from amazon+ü", "s3", WITH_ROLE).asOptional())
-                    .contains(new Verdict.Granted<>(new ElasticsearchApi.Done()));
+                    .contains(new Outcome.Accepted<>(new ElasticsearchApi.Done()));
             api.identity();
             api.indices(List.of("logs-*", "-logs-1", "<orders-{now/d}>"));
             api.shardStates(List.of("a", "b'(c)!~$&;=:@", "ä 日本"));
@@ -127,7 +127,7 @@ class AmazonDomainTest {
         try (HttpData api = as(keys(id, secret))) {
             Failure<?> failure = failure(api.putRepository("r", "s3", WITH_ROLE));
             assertThat(failure.message()).contains(words).endsWith(".");
-            assertThat(failure.problem()).isEqualTo(Problem.FORBIDDEN);
+            assertThat(failure.problem()).isEqualTo(FailureKind.FORBIDDEN);
         }
     }
 
@@ -190,7 +190,7 @@ class AmazonDomainTest {
             "F5 domains: a request that a domain does not offer is refused, and not tried again as a wrong password")
     void unsupported() {
         try (HttpData api = as(keys("AKIA", "secret"))) {
-            Reply<Verdict<ElasticsearchApi.Done>> reply = api.putRepository("cs-automated", "s3", Map.of());
+            Reply<Outcome<ElasticsearchApi.Done>> reply = api.putRepository("cs-automated", "s3", Map.of());
             assertThat(reply.asOptional()).get().isInstanceOfSatisfying(Refused.class, refused -> assertThat(
                             refused.error().reason())
                     .isEqualTo("Amazon's service does not allow this request"));

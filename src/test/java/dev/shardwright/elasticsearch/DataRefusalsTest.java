@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeComplaint;
+import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
 import dev.shardwright.elasticsearch.Reply.Failure;
 import java.util.Collections;
 import java.util.List;
@@ -46,7 +46,7 @@ class DataRefusalsTest extends OneDataServerTest {
         ErrorResponse complaint = complaint(api.verifyRepository("r"));
         assertThat(complaint.type()).isEqualTo("repository_verification_exception");
         assertThat(complaint.nodes())
-                .extracting(NodeComplaint::nodeId, NodeComplaint::nodeName)
+                .extracting(NodeError::nodeId, NodeError::nodeName)
                 .containsExactly(
                         tuple("W7bNoHEnTAm_3U", Optional.of("a2")), tuple("vcePIDiyS0u-aB", Optional.of("a1")));
         assertThat(complaint.nodes().getFirst().text())
@@ -63,7 +63,7 @@ class DataRefusalsTest extends OneDataServerTest {
     void aMissingPermissionIsAFailureWithTheReasonOfTheServer() {
         String reason = "action [indices:admin/refresh] is unauthorized for user [op]";
         server.answers(403, DetailAnswers.error("security_exception", reason, 403));
-        assertThat(failure(api.refresh("a")).problem()).isEqualTo(Problem.FORBIDDEN);
+        assertThat(failure(api.refresh("a")).problem()).isEqualTo(FailureKind.FORBIDDEN);
         assertThat(failure(api.refresh("a")).message()).endsWith("status 403 (security_exception): " + reason);
     }
 
@@ -93,7 +93,7 @@ class DataRefusalsTest extends OneDataServerTest {
                                 List.of(complaint.reason()),
                                 complaint.causes(),
                                 complaint.nodes().stream()
-                                        .map(NodeComplaint::text)
+                                        .map(NodeError::text)
                                         .toList())
                         .flatMap(List::stream))
                 .allSatisfy(text -> assertThat(text)

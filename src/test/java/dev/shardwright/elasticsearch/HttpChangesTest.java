@@ -71,24 +71,24 @@ class HttpChangesTest extends OneServerTest {
     static Stream<Arguments> refusals() {
         return changes()
                 .flatMap(change -> Stream.of(
-                        Arguments.of(change, 401, change.answer(), Problem.UNAUTHORIZED),
-                        Arguments.of(change, 403, change.answer(), Problem.FORBIDDEN),
-                        Arguments.of(change, 404, change.answer(), Problem.UNEXPECTED),
-                        Arguments.of(change, 405, DetailAnswers.WRONG_METHOD, Problem.UNEXPECTED),
-                        Arguments.of(change, 400, DetailAnswers.NO_HANDLER, Problem.UNEXPECTED),
-                        Arguments.of(change, 429, change.answer(), Problem.BUSY),
-                        Arguments.of(change, 500, change.answer(), Problem.SERVER_ERROR),
-                        Arguments.of(change, 503, change.answer(), Problem.UNAVAILABLE),
-                        Arguments.of(change, 204, "", Problem.UNEXPECTED),
-                        Arguments.of(change, 202, change.answer(), Problem.UNEXPECTED),
-                        Arguments.of(change, 200, "<html>", Problem.MALFORMED),
-                        Arguments.of(change, 200, "{", Problem.MALFORMED),
-                        Arguments.of(change, 200, "{\"acknowledged\":false}", Problem.MALFORMED)));
+                        Arguments.of(change, 401, change.answer(), FailureKind.UNAUTHORIZED),
+                        Arguments.of(change, 403, change.answer(), FailureKind.FORBIDDEN),
+                        Arguments.of(change, 404, change.answer(), FailureKind.UNEXPECTED),
+                        Arguments.of(change, 405, DetailAnswers.WRONG_METHOD, FailureKind.UNEXPECTED),
+                        Arguments.of(change, 400, DetailAnswers.NO_HANDLER, FailureKind.UNEXPECTED),
+                        Arguments.of(change, 429, change.answer(), FailureKind.BUSY),
+                        Arguments.of(change, 500, change.answer(), FailureKind.SERVER_ERROR),
+                        Arguments.of(change, 503, change.answer(), FailureKind.UNAVAILABLE),
+                        Arguments.of(change, 204, "", FailureKind.UNEXPECTED),
+                        Arguments.of(change, 202, change.answer(), FailureKind.UNEXPECTED),
+                        Arguments.of(change, 200, "<html>", FailureKind.MALFORMED),
+                        Arguments.of(change, 200, "{", FailureKind.MALFORMED),
+                        Arguments.of(change, 200, "{\"acknowledged\":false}", FailureKind.MALFORMED)));
     }
 
     @ParameterizedTest(name = "{0}: {1} {3}")
     @MethodSource("refusals")
-    void isNeverDone(Change change, int status, String body, Problem problem) {
+    void isNeverDone(Change change, int status, String body, FailureKind problem) {
         server.answers(status, body);
         assertThat(failure(change.made().apply(api)).problem()).isEqualTo(problem);
     }
@@ -103,7 +103,7 @@ class HttpChangesTest extends OneServerTest {
     @MethodSource("withBodies")
     void withoutItsWordsItIsNotDone(Change change, String body) {
         server.answers(200, body);
-        assertThat(failure(change.made().apply(api)).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(change.made().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     static Stream<Arguments> votes() {
@@ -162,7 +162,7 @@ class HttpChangesTest extends OneServerTest {
     @MethodSource("badReloads")
     void nodeThatCouldNotReloadIsAFailure(String body) {
         server.answers(200, body);
-        assertThat(failure(api.reloadSecureSettings("a1")).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(api.reloadSecureSettings("a1")).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
@@ -171,7 +171,7 @@ class HttpChangesTest extends OneServerTest {
                 HttpElasticsearch impatient = new HttpElasticsearch(
                         new Target(List.of(silent.endpoint()), false, "op", "pw", List.of(), Optional.empty()),
                         Duration.ofMillis(300))) {
-            assertThat(failure(impatient.drain(Set.of("a"))).problem()).isEqualTo(Problem.TIMED_OUT);
+            assertThat(failure(impatient.drain(Set.of("a"))).problem()).isEqualTo(FailureKind.TIMED_OUT);
         }
     }
 

@@ -171,7 +171,7 @@ class HttpDataTest extends OneDataServerTest {
         server.answers(200, "{\"accepted\":true}");
         assertThat(failure(api.startRestore("r", "s", restoreOf(List.of(), false)))
                         .problem())
-                .isEqualTo(Problem.UNEXPECTED);
+                .isEqualTo(FailureKind.UNEXPECTED);
         assertThat(server.requests()).isEmpty();
     }
 
@@ -247,7 +247,7 @@ class HttpDataTest extends OneDataServerTest {
     void aNameThatMayStandForSeveralIsNeverSent(String name) {
         server.answers(200, SnapshotAnswers.ACKNOWLEDGED);
         assertThat(named().map(call -> failure(call.apply(name).apply(api)).problem()))
-                .containsOnly(Problem.UNEXPECTED);
+                .containsOnly(FailureKind.UNEXPECTED);
         assertThat(server.requests()).isEmpty();
     }
 }

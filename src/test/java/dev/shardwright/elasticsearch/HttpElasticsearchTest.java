@@ -3,7 +3,7 @@ package dev.shardwright.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.Reply.Failure;
@@ -60,8 +60,8 @@ class HttpElasticsearchTest {
             assertThat(view.masterNodeName()).contains("search-master-0");
             assertThat(view.nodes())
                     .containsExactly(
-                            new NodeView("n2", "e2", "search-data-0", List.of("data", "ingest"), Map.of()),
-                            new NodeView("n1", "e1", "search-master-0", List.of("master"), Map.of()));
+                            new Member("n2", "e2", "search-data-0", List.of("data", "ingest"), Map.of()),
+                            new Member("n1", "e1", "search-master-0", List.of("master"), Map.of()));
             assertThat(view.votingConfigNodeIds()).containsExactly("n1");
             assertThat(view.votingExclusions()).containsExactly(new VotingExclusion("n3", "search-master-1"));
 
@@ -83,7 +83,7 @@ class HttpElasticsearchTest {
                         new Target(List.of(silent.endpoint()), false, "op", "pw", List.of(), Optional.empty()),
                         new Limits(BUDGET, SHORT))) {
             long start = System.nanoTime();
-            assertThat(failure(api.view()).problem()).isEqualTo(Problem.TIMED_OUT);
+            assertThat(failure(api.view()).problem()).isEqualTo(FailureKind.TIMED_OUT);
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(BUDGET.dividedBy(2));
         }
     }
@@ -106,46 +106,46 @@ class HttpElasticsearchTest {
         String noShards = "{\"error\":{\"type\":\"search_phase_execution_exception\"},\"status\":503}";
         String blocked = "{\"error\":{\"type\":\"cluster_block_exception\"},\"status\":503}";
         return Stream.of(
-                Arguments.of(401, "{}", Problem.UNAUTHORIZED),
-                Arguments.of(403, "<html>", Problem.FORBIDDEN),
-                Arguments.of(404, Answers.HEALTH, Problem.UNEXPECTED),
-                Arguments.of(302, "", Problem.UNEXPECTED),
-                Arguments.of(201, Answers.HEALTH, Problem.UNEXPECTED),
-                Arguments.of(204, "", Problem.UNEXPECTED),
-                Arguments.of(408, Answers.HEALTH, Problem.TIMED_OUT),
-                Arguments.of(429, "", Problem.BUSY),
-                Arguments.of(500, Answers.HEALTH, Problem.SERVER_ERROR),
-                Arguments.of(502, "", Problem.UNAVAILABLE),
-                Arguments.of(504, "", Problem.UNAVAILABLE),
-                Arguments.of(503, noMaster, Problem.NO_MASTER),
-                Arguments.of(503, blocked, Problem.NO_MASTER),
-                Arguments.of(503, noShards, Problem.SERVER_ERROR),
-                Arguments.of(503, "", Problem.UNAVAILABLE),
-                Arguments.of(503, "<html>master_not_discovered_exception", Problem.UNAVAILABLE),
-                Arguments.of(503, noMaster.substring(0, 60), Problem.UNAVAILABLE),
-                Arguments.of(200, "", Problem.MALFORMED),
-                Arguments.of(200, "   ", Problem.MALFORMED),
-                Arguments.of(200, "null", Problem.MALFORMED),
-                Arguments.of(200, "{}", Problem.MALFORMED),
-                Arguments.of(200, "[]", Problem.MALFORMED),
-                Arguments.of(200, "<html><body>Log in</body></html>", Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.substring(0, 80), Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH + "}", Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.replace("\"yellow\"", "\"blue\""), Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.replace("\"yellow\"", "null"), Problem.MALFORMED),
+                Arguments.of(401, "{}", FailureKind.UNAUTHORIZED),
+                Arguments.of(403, "<html>", FailureKind.FORBIDDEN),
+                Arguments.of(404, Answers.HEALTH, FailureKind.UNEXPECTED),
+                Arguments.of(302, "", FailureKind.UNEXPECTED),
+                Arguments.of(201, Answers.HEALTH, FailureKind.UNEXPECTED),
+                Arguments.of(204, "", FailureKind.UNEXPECTED),
+                Arguments.of(408, Answers.HEALTH, FailureKind.TIMED_OUT),
+                Arguments.of(429, "", FailureKind.BUSY),
+                Arguments.of(500, Answers.HEALTH, FailureKind.SERVER_ERROR),
+                Arguments.of(502, "", FailureKind.UNAVAILABLE),
+                Arguments.of(504, "", FailureKind.UNAVAILABLE),
+                Arguments.of(503, noMaster, FailureKind.NO_MASTER),
+                Arguments.of(503, blocked, FailureKind.NO_MASTER),
+                Arguments.of(503, noShards, FailureKind.SERVER_ERROR),
+                Arguments.of(503, "", FailureKind.UNAVAILABLE),
+                Arguments.of(503, "<html>master_not_discovered_exception", FailureKind.UNAVAILABLE),
+                Arguments.of(503, noMaster.substring(0, 60), FailureKind.UNAVAILABLE),
+                Arguments.of(200, "", FailureKind.MALFORMED),
+                Arguments.of(200, "   ", FailureKind.MALFORMED),
+                Arguments.of(200, "null", FailureKind.MALFORMED),
+                Arguments.of(200, "{}", FailureKind.MALFORMED),
+                Arguments.of(200, "[]", FailureKind.MALFORMED),
+                Arguments.of(200, "<html><body>Log in</body></html>", FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.substring(0, 80), FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH + "}", FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.replace("\"yellow\"", "\"blue\""), FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.replace("\"yellow\"", "null"), FailureKind.MALFORMED),
                 Arguments.of(
                         200,
                         Answers.HEALTH.replace("\"timed_out\":false", "\"timed_out\":\"false\""),
-                        Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.replace("_shards\":1,", "_shards\":\"1\","), Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.replace("_shards\":1,", "_shards\":1.5,"), Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.replace("_shards\":1,", "_shards\":-1,"), Problem.MALFORMED),
-                Arguments.of(200, Answers.HEALTH.replace("relocating_shards", "other"), Problem.MALFORMED));
+                        FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.replace("_shards\":1,", "_shards\":\"1\","), FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.replace("_shards\":1,", "_shards\":1.5,"), FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.replace("_shards\":1,", "_shards\":-1,"), FailureKind.MALFORMED),
+                Arguments.of(200, Answers.HEALTH.replace("relocating_shards", "other"), FailureKind.MALFORMED));
     }
 
     @ParameterizedTest
     @MethodSource("badAnswers")
-    void isNeverAnAnswer(int status, String body, Problem problem) throws Exception {
+    void isNeverAnAnswer(int status, String body, FailureKind problem) throws Exception {
         try (TestServer server = TestServer.plain().answers(status, body)) {
             Failure<?> failure =
                     failure(open(BUDGET, server.endpoint("es-0.svc")).health());
@@ -178,7 +178,7 @@ class HttpElasticsearchTest {
         try (TestServer server =
                 TestServer.plain().answers(200, Answers.VIEW.replace(part, part.replaceAll("[a-z]", "x")))) {
             assertThat(failure(open(BUDGET, server.endpoint("es")).view()).problem())
-                    .isEqualTo(Problem.MALFORMED);
+                    .isEqualTo(FailureKind.MALFORMED);
         }
     }
 
@@ -188,30 +188,30 @@ class HttpElasticsearchTest {
         RawServer.Behaviour resets = RawServer::reset;
         RawServer.Behaviour closes = socket -> {};
         return Stream.of(
-                Arguments.of("accepts and never answers", silent, Problem.TIMED_OUT),
-                Arguments.of("drips", drips, Problem.TIMED_OUT),
-                Arguments.of("resets", resets, Problem.UNREACHABLE),
-                Arguments.of("closes", closes, Problem.UNREACHABLE),
+                Arguments.of("accepts and never answers", silent, FailureKind.TIMED_OUT),
+                Arguments.of("drips", drips, FailureKind.TIMED_OUT),
+                Arguments.of("resets", resets, FailureKind.UNREACHABLE),
+                Arguments.of("closes", closes, FailureKind.UNREACHABLE),
                 Arguments.of(
                         "stops half-way",
                         RawServer.says("HTTP/1.1 200 OK\r\nContent-Length: 999\r\n\r\n{"),
-                        Problem.UNREACHABLE),
+                        FailureKind.UNREACHABLE),
                 Arguments.of(
                         "breaks a chunk",
                         RawServer.says("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nff\r\n{"),
-                        Problem.UNREACHABLE),
-                Arguments.of("speaks SSH", RawServer.says("SSH-2.0-OpenSSH_9.6\r\n".repeat(3)), Problem.UNREACHABLE),
+                        FailureKind.UNREACHABLE),
+                Arguments.of("speaks SSH", RawServer.says("SSH-2.0-OpenSSH_9.6\r\n".repeat(3)), FailureKind.UNREACHABLE),
                 Arguments.of(
                         "endless header",
                         RawServer.says("HTTP/1.1 200 OK\r\nX: " + "x".repeat(70_000)),
-                        Problem.MALFORMED));
+                        FailureKind.MALFORMED));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("badServers")
-    void brokenConnection(String what, RawServer.Behaviour behaviour, Problem problem) throws Exception {
+    void brokenConnection(String what, RawServer.Behaviour behaviour, FailureKind problem) throws Exception {
         try (RawServer server = new RawServer(behaviour)) {
-            HttpElasticsearch api = open(problem == Problem.TIMED_OUT ? SHORT : BUDGET, server.endpoint());
+            HttpElasticsearch api = open(problem == FailureKind.TIMED_OUT ? SHORT : BUDGET, server.endpoint());
             long start = System.nanoTime();
             Failure<?> failure = failure(api.health());
             assertThat(Duration.ofNanos(System.nanoTime() - start)).as(what).isLessThan(BUDGET);
@@ -231,7 +231,7 @@ class HttpElasticsearchTest {
             }
         })) {
             Failure<?> failure = failure(open(BUDGET, server.endpoint("es")).health());
-            assertThat(failure.problem()).isEqualTo(Problem.MALFORMED);
+            assertThat(failure.problem()).isEqualTo(FailureKind.MALFORMED);
             assertThat(failure.message()).contains("16 MiB");
         }
     }
@@ -265,7 +265,7 @@ class HttpElasticsearchTest {
                 "{\"cluster_name\"", "{\"x\":[0" + ",0".repeat(4_000_000) + "],\"cluster_name\"");
         try (TestServer server = TestServer.plain().answers(200, many)) {
             Failure<?> failure = failure(open(BUDGET, server.endpoint("es")).health());
-            assertThat(failure.problem()).isEqualTo(Problem.MALFORMED);
+            assertThat(failure.problem()).isEqualTo(FailureKind.MALFORMED);
             assertThat(failure.message()).contains("too many values");
         }
     }
@@ -282,7 +282,7 @@ class HttpElasticsearchTest {
                     .as("stays with the node that answered")
                     .isPresent();
             api.retarget(target(dead, refused(), refused(), refused()));
-            assertThat(failure(api.health()).problem()).isEqualTo(Problem.UNREACHABLE);
+            assertThat(failure(api.health()).problem()).isEqualTo(FailureKind.UNREACHABLE);
         }
     }
 
@@ -291,7 +291,7 @@ class HttpElasticsearchTest {
         try (TestServer sick = TestServer.plain().answers(500, "");
                 TestServer well = TestServer.plain().answers(200, Answers.HEALTH)) {
             HttpElasticsearch api = open(BUDGET, sick.endpoint("a"), well.endpoint("b"));
-            assertThat(failure(api.health()).problem()).isEqualTo(Problem.SERVER_ERROR);
+            assertThat(failure(api.health()).problem()).isEqualTo(FailureKind.SERVER_ERROR);
             assertThat(api.health().asOptional()).isPresent();
             assertThat(api.health().asOptional()).isPresent();
             assertThat(sick.requests()).hasSize(1);
@@ -300,7 +300,7 @@ class HttpElasticsearchTest {
 
     @Test
     void noEndpoint() {
-        assertThat(failure(open(BUDGET).health()).problem()).isEqualTo(Problem.NO_ENDPOINT);
+        assertThat(failure(open(BUDGET).health()).problem()).isEqualTo(FailureKind.NO_ENDPOINT);
     }
 
     @Test
@@ -312,8 +312,8 @@ class HttpElasticsearchTest {
             await().until(() -> server.connections() == 1);
             api.close();
             await().atMost(Duration.ofSeconds(5)).until(asked::isDone);
-            assertThat(failure(asked.get()).problem()).isEqualTo(Problem.UNREACHABLE);
-            assertThat(failure(api.health()).problem()).isEqualTo(Problem.UNREACHABLE);
+            assertThat(failure(asked.get()).problem()).isEqualTo(FailureKind.UNREACHABLE);
+            assertThat(failure(api.health()).problem()).isEqualTo(FailureKind.UNREACHABLE);
         }
     }
 

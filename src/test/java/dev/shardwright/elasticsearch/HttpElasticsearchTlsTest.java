@@ -116,7 +116,7 @@ class HttpElasticsearchTlsTest {
                         "pw",
                         List.of(AUTHORITY.certificatePem()),
                         Optional.empty()))) {
-            assertThat(problem(api.health())).isEqualTo(Problem.TLS);
+            assertThat(problem(api.health())).isEqualTo(FailureKind.TLS);
         }
     }
 
@@ -132,7 +132,7 @@ class HttpElasticsearchTlsTest {
                                 List.of(AUTHORITY.certificatePem()),
                                 Optional.empty()),
                         Duration.ofMillis(300))) {
-            assertThat(problem(api.health())).isEqualTo(Problem.TIMED_OUT);
+            assertThat(problem(api.health())).isEqualTo(FailureKind.TIMED_OUT);
         }
     }
 
@@ -156,12 +156,12 @@ class HttpElasticsearchTlsTest {
     private static void assertRefused(Target target) {
         int before = server.requests().size();
         try (HttpElasticsearch api = new HttpElasticsearch(target)) {
-            assertThat(problem(api.health())).isEqualTo(Problem.TLS);
+            assertThat(problem(api.health())).isEqualTo(FailureKind.TLS);
         }
         assertThat(server.requests()).as("no credentials were sent").hasSize(before);
     }
 
-    private static Problem problem(Reply<?> reply) {
+    private static FailureKind problem(Reply<?> reply) {
         assertThat(reply).isInstanceOf(Failure.class);
         return ((Failure<?>) reply).problem();
     }

@@ -116,7 +116,7 @@ class HttpIndicesTest extends OneDataServerTest {
                 server.sent().getLast().contains("ignore_throttled=false") ? SnapshotAnswers.COUNTED : none));
         assertThat(granted(api.count("a"))).isEqualTo(9_000_000_000L);
         server.answers(200, none);
-        assertThat(failure(api.count("a")).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(api.count("a")).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
@@ -166,7 +166,7 @@ class HttpIndicesTest extends OneDataServerTest {
                 .as("aliases of the server itself")
                 .isEmpty();
         server.answers(exchange -> TestServer.send(exchange, 200, noAliases(SnapshotAnswers.INDICES_7_10)));
-        assertThat(failure(api.aliases()).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(api.aliases()).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     private String noAliases(String otherwise) {
@@ -262,7 +262,7 @@ class HttpIndicesTest extends OneDataServerTest {
     @Test
     void anIndexThatIsNotInTheRoutingTableIsNotPassedOver() {
         server.answers(200, IndexAnswers.ROUTING);
-        assertThat(failure(api.shardStates(List.of("one", "three"))).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(api.shardStates(List.of("one", "three"))).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
@@ -351,7 +351,7 @@ class HttpIndicesTest extends OneDataServerTest {
         server.answers(200, "{}");
         for (Reply<?> reply :
                 List.of(api.recoveries(List.of()), api.shardStates(List.of()), api.changeAliases(List.of()))) {
-            assertThat(failure(reply).problem()).isEqualTo(Problem.UNEXPECTED);
+            assertThat(failure(reply).problem()).isEqualTo(FailureKind.UNEXPECTED);
         }
         assertThat(server.requests()).isEmpty();
     }
@@ -380,7 +380,7 @@ class HttpIndicesTest extends OneDataServerTest {
     void aNameThatMayStandForSeveralIsNeverSent(String name) {
         server.answers(200, SnapshotAnswers.ACKNOWLEDGED);
         assertThat(named().map(call -> failure(call.apply(name).apply(api)).problem()))
-                .containsOnly(Problem.UNEXPECTED);
+                .containsOnly(FailureKind.UNEXPECTED);
         assertThat(server.requests()).isEmpty();
     }
 }

@@ -26,7 +26,7 @@ class HttpLifecycleTest extends OneDataServerTest {
         assertThat(api.isMerging().asOptional()).contains(false);
 
         server.answers(200, "{\"node_failures\":[{\"type\":\"failed_node_exception\"}],\"nodes\":{}}");
-        assertThat(failure(api.isMerging()).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(api.isMerging()).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
@@ -91,8 +91,8 @@ class HttpLifecycleTest extends OneDataServerTest {
     @ValueSource(strings = {"", "*", "_all", "a,b", "-a"})
     void aNameThatMayStandForSeveralIsNeverSent(String name) {
         server.answers(200, SnapshotAnswers.REFRESHED);
-        assertThat(failure(api.merge(name)).problem()).isEqualTo(Problem.UNEXPECTED);
-        assertThat(failure(api.policies(List.of(name))).problem()).isEqualTo(Problem.UNEXPECTED);
+        assertThat(failure(api.merge(name)).problem()).isEqualTo(FailureKind.UNEXPECTED);
+        assertThat(failure(api.policies(List.of(name))).problem()).isEqualTo(FailureKind.UNEXPECTED);
         assertThat(server.requests()).isEmpty();
     }
 }

@@ -38,7 +38,7 @@ class HttpQuestionsTest extends OneServerTest {
                         .shards())
                 .isEmpty();
         assertThat(problem(DetailAnswers.STATE_WITHOUT_ROUTING, HttpElasticsearch::state))
-                .isEqualTo(Problem.MALFORMED);
+                .isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
@@ -181,7 +181,7 @@ class HttpQuestionsTest extends OneServerTest {
         return question.apply(api).asOptional().orElseThrow();
     }
 
-    private Problem problem(String body, Function<HttpElasticsearch, Reply<?>> question) {
+    private FailureKind problem(String body, Function<HttpElasticsearch, Reply<?>> question) {
         server.answers(200, body);
         return failure(question.apply(api)).problem();
     }

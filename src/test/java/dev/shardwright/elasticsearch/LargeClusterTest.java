@@ -8,7 +8,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.BufferedWriter;
@@ -42,7 +42,7 @@ class LargeClusterTest {
             monitor.watch(
                     LARGE,
                     new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()),
-                    Interest.CHANGING);
+                    PollMode.CHANGING);
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> monitor.facts(LARGE).known().isPresent()
                             || monitor.facts(LARGE).pollFailure().isPresent());

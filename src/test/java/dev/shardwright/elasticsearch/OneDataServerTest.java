@@ -3,8 +3,8 @@ package dev.shardwright.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Verdict.Granted;
-import dev.shardwright.elasticsearch.Verdict.Refused;
+import dev.shardwright.elasticsearch.Outcome.Accepted;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -27,9 +27,9 @@ abstract class OneDataServerTest {
         server.close();
     }
 
-    static <T> T granted(Reply<Verdict<T>> reply) {
-        assertThat(reply.asOptional()).as(reply.toString()).get().isInstanceOf(Granted.class);
-        return ((Granted<T>) reply.asOptional().orElseThrow()).value();
+    static <T> T granted(Reply<Outcome<T>> reply) {
+        assertThat(reply.asOptional()).as(reply.toString()).get().isInstanceOf(Accepted.class);
+        return ((Accepted<T>) reply.asOptional().orElseThrow()).value();
     }
 
     static ErrorResponse complaint(Reply<?> reply) {

@@ -118,7 +118,7 @@ class OutsideTargetTest {
     @MethodSource("distrusted")
     void sendsNothingToServersThatItCannotTrust(String what, String url, Trust trust) {
         try (HttpData api = open(url, new Basic("joe", SECRET), trust)) {
-            assertThat(failure(api.identity()).problem()).as(what).isEqualTo(Problem.TLS);
+            assertThat(failure(api.identity()).problem()).as(what).isEqualTo(FailureKind.TLS);
         }
         assertThat(tls.requests()).isEmpty();
         assertThat(misnamed.requests()).isEmpty();
@@ -153,7 +153,7 @@ class OutsideTargetTest {
         String host = "x".repeat(70) + ".example"; // too long for a look-up to leave the machine
         try (HttpData api = open("https://" + host + ":9200/x", new Basic("joe", SECRET), new Trust.Public())) {
             Failure<?> failure = failure(api.identity());
-            assertThat(failure.problem()).isEqualTo(Problem.UNREACHABLE);
+            assertThat(failure.problem()).isEqualTo(FailureKind.UNREACHABLE);
             assertThat(failure.message())
                     .isEqualTo("https://" + host + ":9200/x cannot be reached: its name cannot be resolved.");
         }

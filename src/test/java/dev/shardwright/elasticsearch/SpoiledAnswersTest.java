@@ -38,24 +38,24 @@ class SpoiledAnswersTest extends OneServerTest {
         return questions()
                 .filter(question -> !question.name().equals("certificates"))
                 .flatMap(question -> Stream.of(
-                        Arguments.of(question, 401, "", Problem.UNAUTHORIZED),
-                        Arguments.of(question, 403, question.answer(), Problem.FORBIDDEN),
-                        Arguments.of(question, 404, question.answer(), Problem.UNEXPECTED),
-                        Arguments.of(question, 429, question.answer(), Problem.BUSY),
-                        Arguments.of(question, 500, question.answer(), Problem.SERVER_ERROR),
-                        Arguments.of(question, 502, "<html>", Problem.UNAVAILABLE),
-                        Arguments.of(question, 503, question.answer(), Problem.UNAVAILABLE),
-                        Arguments.of(question, 204, "", Problem.UNEXPECTED),
-                        Arguments.of(question, 200, "", Problem.MALFORMED),
-                        Arguments.of(question, 200, "null", Problem.MALFORMED),
-                        Arguments.of(question, 200, "\"{}\"", Problem.MALFORMED),
-                        Arguments.of(question, 200, "<html>", Problem.MALFORMED),
-                        Arguments.of(question, 200, half(question.answer()), Problem.MALFORMED)));
+                        Arguments.of(question, 401, "", FailureKind.UNAUTHORIZED),
+                        Arguments.of(question, 403, question.answer(), FailureKind.FORBIDDEN),
+                        Arguments.of(question, 404, question.answer(), FailureKind.UNEXPECTED),
+                        Arguments.of(question, 429, question.answer(), FailureKind.BUSY),
+                        Arguments.of(question, 500, question.answer(), FailureKind.SERVER_ERROR),
+                        Arguments.of(question, 502, "<html>", FailureKind.UNAVAILABLE),
+                        Arguments.of(question, 503, question.answer(), FailureKind.UNAVAILABLE),
+                        Arguments.of(question, 204, "", FailureKind.UNEXPECTED),
+                        Arguments.of(question, 200, "", FailureKind.MALFORMED),
+                        Arguments.of(question, 200, "null", FailureKind.MALFORMED),
+                        Arguments.of(question, 200, "\"{}\"", FailureKind.MALFORMED),
+                        Arguments.of(question, 200, "<html>", FailureKind.MALFORMED),
+                        Arguments.of(question, 200, half(question.answer()), FailureKind.MALFORMED)));
     }
 
     @ParameterizedTest(name = "{0}: {1} {3}")
     @MethodSource("refusals")
-    void isNeverAnAnswer(Question question, int status, String body, Problem problem) {
+    void isNeverAnAnswer(Question question, int status, String body, FailureKind problem) {
         server.answers(status, body);
         assertThat(failure(question.asked().apply(api)).problem()).isEqualTo(problem);
     }
@@ -121,7 +121,7 @@ class SpoiledAnswersTest extends OneServerTest {
     void aSpoiledAnswerIsNone(Question question, String part, String instead) {
         assertThat(question.answer()).contains(part);
         server.answers(200, question.answer().replace(part, instead));
-        assertThat(failure(question.asked().apply(api)).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(question.asked().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class SpoiledAnswersTest extends OneServerTest {
             })
     void aSpoiledListOfCertificatesIsNone(String body) {
         server.answers(200, body);
-        assertThat(failure(api.certificates(server.endpoint("es"))).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(api.certificates(server.endpoint("es"))).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     private static Arguments spoil(String question, String part, String instead) {

@@ -22,45 +22,45 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
         String security = DetailAnswers.error("security_exception", "no permission", 403);
         return DataCall.all()
                 .flatMap(call -> Stream.of(
-                        Arguments.of(call, 401, "", Problem.UNAUTHORIZED),
-                        Arguments.of(call, 401, "{\"Message\":\"Your request is not allowed\"}", Problem.UNAUTHORIZED),
-                        Arguments.of(call, 403, security, Problem.FORBIDDEN),
-                        Arguments.of(call, 404, call.answer(), Problem.UNEXPECTED),
-                        Arguments.of(call, 404, "<html>", Problem.UNEXPECTED),
-                        Arguments.of(call, 400, "<html>", Problem.UNEXPECTED),
-                        Arguments.of(call, 408, call.answer(), Problem.TIMED_OUT),
+                        Arguments.of(call, 401, "", FailureKind.UNAUTHORIZED),
+                        Arguments.of(call, 401, "{\"Message\":\"Your request is not allowed\"}", FailureKind.UNAUTHORIZED),
+                        Arguments.of(call, 403, security, FailureKind.FORBIDDEN),
+                        Arguments.of(call, 404, call.answer(), FailureKind.UNEXPECTED),
+                        Arguments.of(call, 404, "<html>", FailureKind.UNEXPECTED),
+                        Arguments.of(call, 400, "<html>", FailureKind.UNEXPECTED),
+                        Arguments.of(call, 408, call.answer(), FailureKind.TIMED_OUT),
                         Arguments.of(
                                 call,
                                 429,
                                 DetailAnswers.error("es_rejected_execution_exception", "full", 429),
-                                Problem.BUSY),
-                        Arguments.of(call, 429, DetailAnswers.error("snapshot_exception", "x", 429), Problem.BUSY),
-                        Arguments.of(call, 500, call.answer(), Problem.SERVER_ERROR),
+                                FailureKind.BUSY),
+                        Arguments.of(call, 429, DetailAnswers.error("snapshot_exception", "x", 429), FailureKind.BUSY),
+                        Arguments.of(call, 500, call.answer(), FailureKind.SERVER_ERROR),
                         Arguments.of(
                                 call,
                                 500,
                                 DetailAnswers.error("null_pointer_exception", "x", 500),
-                                Problem.SERVER_ERROR),
-                        Arguments.of(call, 502, "<html>", Problem.UNAVAILABLE),
-                        Arguments.of(call, 503, blocked, Problem.NO_MASTER),
-                        Arguments.of(call, 503, call.answer(), Problem.UNAVAILABLE),
+                                FailureKind.SERVER_ERROR),
+                        Arguments.of(call, 502, "<html>", FailureKind.UNAVAILABLE),
+                        Arguments.of(call, 503, blocked, FailureKind.NO_MASTER),
+                        Arguments.of(call, 503, call.answer(), FailureKind.UNAVAILABLE),
                         Arguments.of(
-                                call, 504, DetailAnswers.error("repository_exception", "x", 504), Problem.UNAVAILABLE),
-                        Arguments.of(call, 301, "", Problem.UNEXPECTED),
-                        Arguments.of(call, 204, "", Problem.UNEXPECTED),
-                        Arguments.of(call, 200, "", Problem.MALFORMED),
-                        Arguments.of(call, 200, "null", Problem.MALFORMED),
-                        Arguments.of(call, 200, "{\"a\":1}", Problem.MALFORMED),
-                        Arguments.of(call, 200, "[]", Problem.MALFORMED),
-                        Arguments.of(call, 200, "\"{}\"", Problem.MALFORMED),
-                        Arguments.of(call, 200, "<html>", Problem.MALFORMED),
-                        Arguments.of(call, 200, half(call.answer()), Problem.MALFORMED),
-                        Arguments.of(call, 200, call.answer() + "}", Problem.MALFORMED)));
+                                call, 504, DetailAnswers.error("repository_exception", "x", 504), FailureKind.UNAVAILABLE),
+                        Arguments.of(call, 301, "", FailureKind.UNEXPECTED),
+                        Arguments.of(call, 204, "", FailureKind.UNEXPECTED),
+                        Arguments.of(call, 200, "", FailureKind.MALFORMED),
+                        Arguments.of(call, 200, "null", FailureKind.MALFORMED),
+                        Arguments.of(call, 200, "{\"a\":1}", FailureKind.MALFORMED),
+                        Arguments.of(call, 200, "[]", FailureKind.MALFORMED),
+                        Arguments.of(call, 200, "\"{}\"", FailureKind.MALFORMED),
+                        Arguments.of(call, 200, "<html>", FailureKind.MALFORMED),
+                        Arguments.of(call, 200, half(call.answer()), FailureKind.MALFORMED),
+                        Arguments.of(call, 200, call.answer() + "}", FailureKind.MALFORMED)));
     }
 
     @ParameterizedTest(name = "{0}: {1} {3}")
     @MethodSource("failures")
-    void isNeverAnAnswer(DataCall call, int status, String body, Problem problem) {
+    void isNeverAnAnswer(DataCall call, int status, String body, FailureKind problem) {
         server.answers(status, body);
         assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(problem);
     }
@@ -74,7 +74,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
     @MethodSource("neverEmpty")
     void anEmptyAnswerIsNone(DataCall call) {
         server.answers(200, "{}");
-        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     /** Of these, old servers refuse what they don't know. */
@@ -87,7 +87,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
     @MethodSource("knownToAll")
     void whoDoesNotKnowTheRequestSaysNothing(DataCall call) {
         server.answers(400, DetailAnswers.NO_HANDLER);
-        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(Problem.UNEXPECTED);
+        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.UNEXPECTED);
     }
 
     static Stream<Arguments> spoiled() {
@@ -156,7 +156,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
     void aSpoiledAnswerIsNone(DataCall call, String part, String instead) {
         assertThat(call.answer()).contains(part);
         server.answers(200, call.answer().replace(part, instead));
-        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     /** An address of a user can lead to any server, whose answers the user must not see. */
@@ -182,7 +182,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
                         new Target(List.of(silent.endpoint()), false, "op", "pw", List.of(), Optional.empty()),
                         limits)) {
             long start = System.nanoTime();
-            assertThat(failure(call.asked().apply(impatient)).problem()).isEqualTo(Problem.TIMED_OUT);
+            assertThat(failure(call.asked().apply(impatient)).problem()).isEqualTo(FailureKind.TIMED_OUT);
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LONG.dividedBy(2));
         }
     }

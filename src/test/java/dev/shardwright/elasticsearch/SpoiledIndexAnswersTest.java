@@ -133,7 +133,7 @@ class SpoiledIndexAnswersTest extends OneDataServerTest {
     void aSpoiledAnswerIsNone(DataCall call, String part, String instead) {
         assertThat(call.answer()).contains(part);
         server.answers(200, call.answer().replace(part, instead));
-        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(Problem.MALFORMED);
+        assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     private static Arguments spoil(String call, String part, String instead) {

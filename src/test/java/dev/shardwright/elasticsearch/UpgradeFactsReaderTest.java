@@ -90,7 +90,7 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
     void anIncompleteReportIsNone(String part, String instead) {
         assertThat(REPORT).contains(part);
         assertThat(failure(read(INDICES, 200, REPORT.replace(part, instead))).problem())
-                .isEqualTo(Problem.MALFORMED);
+                .isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test

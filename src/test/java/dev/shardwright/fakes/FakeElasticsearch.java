@@ -19,16 +19,16 @@ import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.NewSnapshot;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.time.Duration;
@@ -112,19 +112,19 @@ public class FakeElasticsearch implements DataApi {
         return index;
     }
 
-    public static <T> Reply<Verdict<T>> granted(T value) {
-        return Reply.answer(new Verdict.Granted<>(value));
+    public static <T> Reply<Outcome<T>> granted(T value) {
+        return Reply.answer(new Outcome.Accepted<>(value));
     }
 
-    public static <T> Reply<Verdict<T>> refused(int status, String type, String reason) {
-        return Reply.answer(new Verdict.Refused<>(new ErrorResponse(status, type, reason, List.of(), List.of())));
+    public static <T> Reply<Outcome<T>> refused(int status, String type, String reason) {
+        return Reply.answer(new Outcome.Refused<>(new ErrorResponse(status, type, reason, List.of(), List.of())));
     }
 
-    private static <T> Reply<Verdict<T>> noIndex(String name) {
+    private static <T> Reply<Outcome<T>> noIndex(String name) {
         return refused(404, "index_not_found_exception", "no such index [" + name + "]");
     }
 
-    private static <T> Reply<Verdict<T>> noRepository(String name) {
+    private static <T> Reply<Outcome<T>> noRepository(String name) {
         return refused(404, "repository_missing_exception", "[" + name + "] missing");
     }
 
@@ -140,15 +140,15 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Room> capacity() {
+    public Reply<ClusterCapacity> capacity() {
         return Reply.answer(
-                new Room(List.of(disk), new Room.Watermark.None(), new Room.Watermark.None(), 1000, 10, "all"));
+                new ClusterCapacity(List.of(disk), new ClusterCapacity.Watermark.None(), new ClusterCapacity.Watermark.None(), 1000, 10, "all"));
     }
 
     // ---- repositories and snapshots
 
     @Override
-    public Reply<Verdict<Done>> putRepository(String name, String type, Map<String, String> settings) {
+    public Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
         change("registers " + name);
         repositories.put(name, new RepositoryInfo(type, Optional.of("uuid"), settings));
         return granted(new Done());
@@ -160,14 +160,14 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> deleteRepository(String name) {
+    public Reply<Outcome<Done>> deleteRepository(String name) {
         change("unregisters " + name);
         repositories.remove(name);
         return granted(new Done());
     }
 
     @Override
-    public Reply<Verdict<List<VerifiedNode>>> verifyRepository(String name) {
+    public Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
         return repositories.containsKey(name)
                 ? granted(
                         nodes.stream().map(node -> new VerifiedNode(node, node)).toList())
@@ -175,7 +175,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
+    public Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
         if (!repositories.containsKey(repository)) {
             return noRepository(repository);
         }
@@ -219,19 +219,19 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
+    public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
         return repositories.containsKey(repository)
                 ? granted(Optional.ofNullable(snapshots.get(name)).map(s -> s.info(clock.instant())))
                 : noRepository(repository);
     }
 
     @Override
-    public Reply<Verdict<List<SnapshotInfo>>> snapshots(String repository) {
+    public Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository) {
         return newestSnapshots(repository, Integer.MAX_VALUE);
     }
 
     @Override
-    public Reply<Verdict<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
+    public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
         return granted(snapshots.values().stream()
                 .sorted(Comparator.comparing((FakeSnapshot s) -> s.start).reversed())
                 .limit(most)
@@ -240,12 +240,12 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Optional<SnapshotProgress>>> progress(String repository, String name) {
+    public Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name) {
         return granted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant())));
     }
 
     @Override
-    public Reply<Verdict<Done>> deleteSnapshot(String repository, String name) {
+    public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
         change("deletes snapshot " + name);
         snapshots.remove(name);
         return granted(new Done());
@@ -253,7 +253,7 @@ public class FakeElasticsearch implements DataApi {
 
     /** All indices appear at once, and their shards are copied later. */
     @Override
-    public Reply<Verdict<Done>> startRestore(String repository, String name, NewRestore restore) {
+    public Reply<Outcome<Done>> startRestore(String repository, String name, NewRestore restore) {
         Map<String, FakeIndex> stored = snapshots.get(name).indices;
         Map<String, FakeIndex> restored = new TreeMap<>();
         for (String index : restore.indices()) {
@@ -334,7 +334,7 @@ public class FakeElasticsearch implements DataApi {
     // ---- indices
 
     @Override
-    public Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions) {
+    public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
         return granted(indices.values().stream().map(FakeIndex::details).toList());
     }
 
@@ -352,7 +352,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> changeAliases(List<AliasAction> actions) {
+    public Reply<Outcome<Done>> changeAliases(List<AliasAction> actions) {
         for (AliasAction action : actions) {
             if (!indices.containsKey(action.index())) {
                 return noIndex(action.index());
@@ -372,12 +372,12 @@ public class FakeElasticsearch implements DataApi {
     }
 
     /** The answer from the documents of an index. */
-    private <T> Reply<Verdict<T>> read(String name, Function<FakeIndex, T> answer) {
+    private <T> Reply<Outcome<T>> read(String name, Function<FakeIndex, T> answer) {
         FakeIndex index = indices.get(name);
         if (index == null) {
             return noIndex(name);
         }
-        Optional<Problem> problem = index.system ? Optional.of(Problem.FORBIDDEN) : index.problem;
+        Optional<FailureKind> problem = index.system ? Optional.of(FailureKind.FORBIDDEN) : index.problem;
         if (problem.isPresent()) {
             return Reply.failure(problem.get(), "no answer for it");
         }
@@ -390,34 +390,34 @@ public class FakeElasticsearch implements DataApi {
     }
 
     /** The answer for several indices: all must exist. */
-    private <T> Reply<Verdict<List<T>>> all(List<String> names, Function<FakeIndex, Stream<T>> answer) {
+    private <T> Reply<Outcome<List<T>>> all(List<String> names, Function<FakeIndex, Stream<T>> answer) {
         return names.stream()
                 .filter(name -> !indices.containsKey(name))
                 .findFirst()
-                .<Reply<Verdict<List<T>>>>map(FakeElasticsearch::noIndex)
+                .<Reply<Outcome<List<T>>>>map(FakeElasticsearch::noIndex)
                 .orElseGet(() -> granted(names.stream()
                         .flatMap(name -> answer.apply(indices.get(name)))
                         .toList()));
     }
 
     @Override
-    public Reply<Verdict<Done>> refresh(String name) {
+    public Reply<Outcome<Done>> refresh(String name) {
         return read(name, index -> new Done());
     }
 
     @Override
-    public Reply<Verdict<Long>> count(String name) {
+    public Reply<Outcome<Long>> count(String name) {
         return indices.containsKey(name) && !indices.get(name).isWhole()
-                ? Reply.failure(Problem.MALFORMED, "not every shard was counted")
+                ? Reply.failure(FailureKind.MALFORMED, "not every shard was counted")
                 : read(name, index -> (long) index.documents.size());
     }
 
     @Override
-    public Reply<Verdict<Map<String, IndexOperations>>> operations(List<String> names) {
+    public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
         Map<String, IndexOperations> all = new TreeMap<>();
         for (String name : names) {
-            Reply<Verdict<IndexOperations>> counted = read(name, FakeIndex::counted);
-            if (counted instanceof Reply.Answer<Verdict<IndexOperations>>(Verdict.Granted<IndexOperations>(var of))) {
+            Reply<Outcome<IndexOperations>> counted = read(name, FakeIndex::counted);
+            if (counted instanceof Reply.Answer<Outcome<IndexOperations>>(Outcome.Accepted<IndexOperations>(var of))) {
                 if (of.primaries() > 0) {
                     all.put(name, of);
                 }
@@ -429,26 +429,26 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<List<ShardRecovery>>> recoveries(List<String> names) {
+    public Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> names) {
         return all(names, index -> index.recoveries(clock.instant()).stream());
     }
 
     @Override
-    public Reply<Verdict<List<IndexShards>>> shardStates(List<String> names) {
+    public Reply<Outcome<List<IndexShards>>> shardStates(List<String> names) {
         return all(names, index -> Stream.of(index.states()));
     }
 
     @Override
-    public Reply<Verdict<List<Document>>> sample(String name, int size) {
+    public Reply<Outcome<List<Document>>> sample(String name, int size) {
         return indices.containsKey(name) && !indices.get(name).isWhole()
-                ? Reply.failure(Problem.UNAVAILABLE, "503 (search_phase_execution_exception)")
+                ? Reply.failure(FailureKind.UNAVAILABLE, "503 (search_phase_execution_exception)")
                 : read(
                         name,
                         index -> index.documents.values().stream().limit(size).toList());
     }
 
     @Override
-    public Reply<Verdict<Documents>> documents(String name, List<DocumentKey> keys) {
+    public Reply<Outcome<Documents>> documents(String name, List<DocumentKey> keys) {
         return read(
                 name,
                 index -> new Documents(
@@ -462,7 +462,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     /** Changes an index, if it exists. */
-    private <T> Reply<Verdict<T>> change(String how, String name, Function<FakeIndex, T> change) {
+    private <T> Reply<Outcome<T>> change(String how, String name, Function<FakeIndex, T> change) {
         FakeIndex index = indices.get(name);
         if (index == null) {
             return noIndex(name);
@@ -472,7 +472,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
+    public Reply<Outcome<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
         return change("sets", name, index -> {
             settings.forEach((key, value) ->
                     value.ifPresentOrElse(v -> index.settings.put(key, v), () -> index.settings.remove(key)));
@@ -481,7 +481,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> close(String name) {
+    public Reply<Outcome<Done>> close(String name) {
         return change("closes", name, index -> {
             index.open = false;
             return new Done();
@@ -489,7 +489,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> open(String name) {
+    public Reply<Outcome<Done>> open(String name) {
         return change("opens", name, index -> {
             index.open = true;
             return new Done();
@@ -498,7 +498,7 @@ public class FakeElasticsearch implements DataApi {
 
     /** Writes in progress end first, unless the index was blocked before. */
     @Override
-    public Reply<Verdict<WriteBlock>> blockWrites(String name) {
+    public Reply<Outcome<WriteBlock>> blockWrites(String name) {
         return change("blocks", name, index -> {
             if (index.isBlocked()) {
                 return WriteBlock.THERE_BEFORE;
@@ -510,7 +510,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Done>> allowWrites(String name) {
+    public Reply<Outcome<Done>> allowWrites(String name) {
         return change("unblocks", name, index -> {
             index.block(false);
             return new Done();
@@ -518,13 +518,13 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<Deletion>> deleteIndex(String name) {
+    public Reply<Outcome<Deletion>> deleteIndex(String name) {
         change("deletes index " + name);
         return granted(indices.remove(name) == null ? Deletion.NOTHING_THERE : Deletion.DELETED);
     }
 
     @Override
-    public Reply<Verdict<Deletion>> deleteDataStream(String name) {
+    public Reply<Outcome<Deletion>> deleteDataStream(String name) {
         change("deletes data stream " + name);
         return granted(streams.removeIf(s -> s.name().equals(name)) ? Deletion.DELETED : Deletion.NOTHING_THERE);
     }
@@ -543,18 +543,18 @@ public class FakeElasticsearch implements DataApi {
 
     /** The merge continues after the time limit of the request. */
     @Override
-    public Reply<Verdict<Done>> merge(String name) {
-        return Verdict.then(
+    public Reply<Outcome<Done>> merge(String name) {
+        return Outcome.then(
                 change("merges", name, index -> {
                     mergedAt = clock.instant().plus(mergesTake);
                     clock.after(mergesTake.toMillis(), () -> index.segments = 1);
                     return new Done();
                 }),
-                done -> mergesTake.toSeconds() > 30 ? Reply.failure(Problem.TIMED_OUT, "no answer") : granted(done));
+                done -> mergesTake.toSeconds() > 30 ? Reply.failure(FailureKind.TIMED_OUT, "no answer") : granted(done));
     }
 
     @Override
-    public Reply<Verdict<List<IndexSegments>>> segments(List<String> names) {
+    public Reply<Outcome<List<IndexSegments>>> segments(List<String> names) {
         return all(names, index -> Stream.of(new IndexSegments(index.name, index.shards.size(), index.segments, 1000)));
     }
 
@@ -566,12 +566,12 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Verdict<List<IndexPolicy>>> policies(List<String> names) {
+    public Reply<Outcome<List<IndexPolicy>>> policies(List<String> names) {
         return all(names, index -> Stream.of(new IndexPolicy(index.name, index.policy)));
     }
 
     @Override
-    public Reply<Verdict<List<NewestDate>>> newestDates(List<String> names, String field) {
+    public Reply<Outcome<List<NewestDate>>> newestDates(List<String> names, String field) {
         return all(names, index -> index.newest.map(date -> new NewestDate(index.name, date)).stream());
     }
 }

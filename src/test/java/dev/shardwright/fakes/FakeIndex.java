@@ -5,7 +5,7 @@ import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.IndexShards;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import java.time.Instant;
@@ -45,7 +45,7 @@ public final class FakeIndex {
     /** Whether it belongs to a feature. */
     public boolean system;
     /** Why its documents cannot be read. */
-    public Optional<Problem> problem = Optional.empty();
+    public Optional<FailureKind> problem = Optional.empty();
 
     public long operations;
     /** The snapshot from which it was restored. */

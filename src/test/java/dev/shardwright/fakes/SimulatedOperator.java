@@ -1,7 +1,7 @@
 package dev.shardwright.fakes;
 
 import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.workflow.StoppedException;
@@ -48,7 +48,7 @@ public final class SimulatedOperator {
     /** How likely it is that a request to Elasticsearch gets no answer. Kubernetes is three times as reliable. */
     public double faults;
     /** The problems of requests without an answer. */
-    public List<Problem> problems = List.of(Problem.values());
+    public List<FailureKind> problems = List.of(FailureKind.values());
     /** How long a request to Elasticsearch takes at most, in milliseconds. */
     public int slowest;
     /** Whether a request without an answer can still arrive up to 20 seconds later. */

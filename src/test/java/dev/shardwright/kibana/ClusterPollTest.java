@@ -3,7 +3,7 @@ package dev.shardwright.kibana;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,19 +16,19 @@ class ClusterPollTest {
     @Test
     void everyNodeThatAnswersMustKnowTheUser() {
         assertThat(ClusterPoll.isAccepted(List.of(HEALTH, HEALTH))).isTrue();
-        assertThat(ClusterPoll.isAccepted(List.of(HEALTH, failure(Problem.UNAUTHORIZED))))
+        assertThat(ClusterPoll.isAccepted(List.of(HEALTH, failure(FailureKind.UNAUTHORIZED))))
                 .isFalse();
     }
 
     @Test
     void nodeThatHangsDoesNotKeepKibanaFromStarting() {
-        assertThat(ClusterPoll.isAccepted(List.of(HEALTH, failure(Problem.TIMED_OUT))))
+        assertThat(ClusterPoll.isAccepted(List.of(HEALTH, failure(FailureKind.TIMED_OUT))))
                 .isTrue();
-        assertThat(ClusterPoll.isAccepted(List.of(failure(Problem.TIMED_OUT)))).isFalse();
+        assertThat(ClusterPoll.isAccepted(List.of(failure(FailureKind.TIMED_OUT)))).isFalse();
         assertThat(ClusterPoll.isAccepted(List.of())).isFalse();
     }
 
-    private static Reply<ClusterHealth> failure(Problem problem) {
+    private static Reply<ClusterHealth> failure(FailureKind problem) {
         return Reply.failure(problem, "why");
     }
 }

@@ -3,7 +3,7 @@ package dev.shardwright.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Fate;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
@@ -102,12 +102,12 @@ class LifecycleDisturbanceTest {
 
     static Stream<Arguments> silences() {
         return QUESTIONS.stream()
-                .flatMap(question -> Stream.of(Problem.values()).map(problem -> Arguments.of(question, problem)));
+                .flatMap(question -> Stream.of(FailureKind.values()).map(problem -> Arguments.of(question, problem)));
     }
 
     @ParameterizedTest
     @MethodSource("silences")
-    void nothingIsDeletedWithoutAnAnswer(String question, Problem problem) {
+    void nothingIsDeletedWithoutAnAnswer(String question, FailureKind problem) {
         LifecycleWorld world = world();
         Set<String> asked = new TreeSet<>();
         world.operator.problems = List.of(problem);

@@ -13,7 +13,7 @@ import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.LifecycleApi.IndexSegments;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -118,10 +118,10 @@ class LifecycleRulesTest {
     @ParameterizedTest
     @CsvSource({"500, 100, true", "250, 100, true", "249, 100, false", "250, 101, false", "0, 0, false"})
     void aMergeNeedsSpaceBelowTheLowWatermark(long available, long size, boolean fits) {
-        Room room = new Room(
+        ClusterCapacity room = new ClusterCapacity(
                 List.of(new NodeDisk("n1", 1000, 1000), new NodeDisk("n2", 1000, available)),
-                new Room.Watermark.Free(100),
-                new Room.Watermark.None(),
+                new ClusterCapacity.Watermark.Free(100),
+                new ClusterCapacity.Watermark.None(),
                 1000,
                 1,
                 "all");
@@ -132,25 +132,25 @@ class LifecycleRulesTest {
 
     private static final IndexCount EXACT = new IndexCount("u1", 1, 5L, 7L, 5L, 5L, null, null);
 
-    private static RequiredSnapshot.Found requiredSnapshot(IndexCount count) {
+    private static SnapshotLookup.Found requiredSnapshot(IndexCount count) {
         Snapshot snapshot = Serialization.unmarshal("metadata: {name: s1, uid: u}", Snapshot.class);
-        return new RequiredSnapshot.Found(snapshot, "r", new Counts("s1", List.of(), Map.of("a", count)));
+        return new SnapshotLookup.Found(snapshot, "r", new Counts("s1", List.of(), Map.of("a", count)));
     }
 
     @Test
     void onlyAnExactCountOfThisIndexShowsThatItIsInTheSnapshot() {
-        assertThat(SnapshotRule.uncounted(index("a"), requiredSnapshot(EXACT))).isEmpty();
-        assertThat(SnapshotRule.uncounted(index("b"), requiredSnapshot(EXACT)))
+        assertThat(InSnapshotRule.uncounted(index("a"), requiredSnapshot(EXACT))).isEmpty();
+        assertThat(InSnapshotRule.uncounted(index("b"), requiredSnapshot(EXACT)))
                 .contains("Snapshot s1 does not contain it");
-        assertThat(SnapshotRule.uncounted(index("a"), requiredSnapshot(IndexCount.uncounted("red"))))
+        assertThat(InSnapshotRule.uncounted(index("a"), requiredSnapshot(IndexCount.uncounted("red"))))
                 .isPresent();
-        assertThat(SnapshotRule.uncounted(
+        assertThat(InSnapshotRule.uncounted(
                         index("a"), requiredSnapshot(new IndexCount("u2", 1, 5L, 7L, 5L, 5L, null, null))))
                 .contains("Snapshot s1 contains another index of this name");
-        assertThat(SnapshotRule.uncounted(
+        assertThat(InSnapshotRule.uncounted(
                         index("a"), requiredSnapshot(new IndexCount("u1", 1, 5L, 7L, 4L, 6L, null, null))))
                 .contains("documents were written to it while Snapshot s1 was taken");
-        assertThat(SnapshotRule.blocker(
+        assertThat(InSnapshotRule.blocker(
                         index("a"), requiredSnapshot(EXACT), new Counted.Not("a shard is missing"), Optional.empty()))
                 .as("the snapshot does not exist any more")
                 .isPresent();
@@ -176,15 +176,15 @@ class LifecycleRulesTest {
                 spec: {%s}
                 status: {conditions: [{type: Ready, status: "%s", reason: R, message: m}]}
                 """.formatted(repository, ready), SnapshotRepository.class);
-        RequiredSnapshot.Found found = requiredSnapshot(EXACT);
+        SnapshotLookup.Found found = requiredSnapshot(EXACT);
 
-        assertThat(RequiredSnapshot.of(
+        assertThat(SnapshotLookup.of(
                                 lifecycle, Optional.of(found.snapshot()), Optional.of(of), Optional.of(found.counts()))
                         .toString())
                 .contains(expected);
-        assertThat(RequiredSnapshot.of(lifecycle, Optional.empty(), Optional.empty(), Optional.empty()))
-                .isInstanceOf(RequiredSnapshot.Missing.class);
-        assertThat(RequiredSnapshot.of(lifecycle, Optional.of(found.snapshot()), Optional.of(of), Optional.empty()))
-                .isInstanceOf(RequiredSnapshot.Missing.class);
+        assertThat(SnapshotLookup.of(lifecycle, Optional.empty(), Optional.empty(), Optional.empty()))
+                .isInstanceOf(SnapshotLookup.Missing.class);
+        assertThat(SnapshotLookup.of(lifecycle, Optional.of(found.snapshot()), Optional.of(of), Optional.empty()))
+                .isInstanceOf(SnapshotLookup.Missing.class);
     }
 }

@@ -8,7 +8,7 @@ import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -141,7 +141,7 @@ final class LifecycleStory extends LifecycleWorld {
         private LifecycleStory story;
 
         @Override
-        public Reply<Verdict<Deletion>> deleteIndex(String name) {
+        public Reply<Outcome<Deletion>> deleteIndex(String name) {
             FakeIndex index = indices.get(name);
             if (index != null) {
                 story.checkDeletion(index);
@@ -150,14 +150,14 @@ final class LifecycleStory extends LifecycleWorld {
         }
 
         @Override
-        public Reply<Verdict<Done>> merge(String name) {
+        public Reply<Outcome<Done>> merge(String name) {
             assertThat(isMerging().asOptional()).as("one merge at a time").contains(false);
             story.checkChange(indices.get(name));
             return super.merge(name);
         }
 
         @Override
-        public Reply<Verdict<Done>> close(String name) {
+        public Reply<Outcome<Done>> close(String name) {
             story.checkChange(indices.get(name));
             return super.close(name);
         }

@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** An IndexLifecycle and its cluster, in virtual time: it begins at noon on the first of May 2026. */
-class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleStatus> implements References {
+class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleStatus> implements LifecycleReferences {
     static final String ALL_RULES = """
             clusterRef: {name: es}
             indices: ["app-*"]
@@ -53,8 +53,8 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     final Map<String, DeletedIndex> events = new TreeMap<>();
 
     Optional<String> changing = Optional.empty();
-    RequiredSnapshot requiredSnapshot =
-            new RequiredSnapshot.Missing("SnapshotSchedule nightly has no successful snapshot");
+    SnapshotLookup requiredSnapshot =
+            new SnapshotLookup.Missing("SnapshotSchedule nightly has no successful snapshot");
     private Map<String, LifecyclePlan.Failure> failures = new HashMap<>();
     private int snapshots;
 
@@ -122,7 +122,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
                         List.of(),
                         Map.of(SnapshotMetadata.UID, "uid-of-" + name)));
         clock.advance(Duration.ofMillis(1));
-        requiredSnapshot = new RequiredSnapshot.Found(snapshot, "backups", new Counts(name, List.of(), counts));
+        requiredSnapshot = new SnapshotLookup.Found(snapshot, "backups", new Counts(name, List.of(), counts));
     }
 
     private static IndexCount count(FakeIndex index) {
@@ -197,7 +197,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     }
 
     @Override
-    public RequiredSnapshot requiredSnapshot(IndexLifecycle lifecycle) {
+    public SnapshotLookup requiredSnapshot(IndexLifecycle lifecycle) {
         return operator.kubernetes(() -> requiredSnapshot);
     }
 

@@ -49,7 +49,7 @@ public final class KubernetesActions {
             failures.addAll(
                     switch (action) {
                         case KubernetesAction.UntrackClaim(var claim) -> untrack(claim);
-                        case KubernetesAction.ShapeClaim(var before, var desired) -> updateClaim(before, desired);
+                        case KubernetesAction.UpdateClaim(var before, var desired) -> updateClaim(before, desired);
                         case KubernetesAction.ChangeMetadata(var object, var change) ->
                             patch(object, change.labels(), change.annotations());
                         case KubernetesAction.ReplacePod(var pod, var why) -> replace(pod, why);

@@ -44,7 +44,7 @@ final class PoolObjects {
 
     // The existing object is no input: the stored result is valid only for one version of it, and a ControllerRevision
     // never changes.
-    private record Follows(OwnerSpec origin, Object what, OptionalInt secureSettings, boolean formed) {}
+    private record Inputs(OwnerSpec origin, Object what, OptionalInt secureSettings, boolean formed) {}
 
     /** The ControllerRevision for new pods of a pool; empty if the pods do not change. */
     Optional<DesiredObject<ControllerRevision>> revision(PoolTarget target) {
@@ -54,7 +54,7 @@ final class PoolObjects {
                     ControllerRevision.class,
                     origin.namespace(),
                     name,
-                    new Follows(origin, name, seen.secureSettings(), false),
+                    new Inputs(origin, name, seen.secureSettings(), false),
                     () -> revision(pool).asRecord(cluster, pool.name()));
         });
     }
@@ -69,7 +69,7 @@ final class PoolObjects {
                 StatefulSet.class,
                 origin.namespace(),
                 Names.statefulSet(origin.name(), target.name()),
-                new Follows(origin, target, seen.secureSettings(), formed),
+                new Inputs(origin, target, seen.secureSettings(), formed),
                 () -> PoolStatefulSet.withOffer(statefulSet(target, existing), formed)));
     }
 

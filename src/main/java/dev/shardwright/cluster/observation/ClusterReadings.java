@@ -7,12 +7,12 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Reply.Answer;
 import dev.shardwright.elasticsearch.Reply.Failure;
@@ -111,7 +111,7 @@ public final class ClusterReadings {
                 .equals(view.orElseThrow().value.clusterName())) {
             invalidate();
             return Optional.of(new Failure<Void>(
-                    Problem.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
+                    FailureKind.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
         return Optional.empty();
     }
@@ -200,7 +200,7 @@ public final class ClusterReadings {
                 answers.stream().collect(Collectors.toMap(NodeVersion::id, NodeVersion::version, (one, other) -> one));
         Map<String, String> byProcess = new HashMap<>();
         ClusterView members = view.orElseThrow().value;
-        for (NodeView node : members.nodes()) {
+        for (Member node : members.nodes()) {
             Optional.ofNullable(byId.get(node.id())).ifPresent(version -> byProcess.put(node.ephemeralId(), version));
         }
         versions = Map.copyOf(byProcess);
@@ -209,7 +209,7 @@ public final class ClusterReadings {
 
     /** The running processes. A node that was restarted, perhaps with another version, is a new one. */
     private static Set<String> processes(ClusterView view) {
-        return view.nodes().stream().map(NodeView::ephemeralId).collect(Collectors.toUnmodifiableSet());
+        return view.nodes().stream().map(Member::ephemeralId).collect(Collectors.toUnmodifiableSet());
     }
 
     private static boolean changed(ClusterHealth before, ClusterHealth after) {

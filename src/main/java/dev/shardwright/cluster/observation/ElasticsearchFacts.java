@@ -2,11 +2,11 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
 import java.time.Duration;
@@ -23,12 +23,12 @@ import java.util.Optional;
  * @param pollFailure the error of the last poll; empty if it succeeded
  * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds
  */
-public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFailure, Optional<StepTrouble> stepFailure) {
+public record ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
     /** The cluster was never asked. */
     public static final ElasticsearchFacts NONE = new ElasticsearchFacts(Optional.empty(), Optional.empty());
 
     /** Facts without a failed change. */
-    public ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFailure) {
+    public ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> pollFailure) {
         this(known, pollFailure, Optional.empty());
     }
 
@@ -97,7 +97,7 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFa
 
         /** The UID of its pod; empty if it did not report one. */
         public Optional<String> podUid() {
-            return Optional.ofNullable(attributes.get(NodeView.POD_ATTRIBUTE));
+            return Optional.ofNullable(attributes.get(Member.POD_ATTRIBUTE));
         }
     }
 
@@ -158,7 +158,7 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFa
      * @param since when the first of these successive failures happened, of whatever kind
      * @param at when the last failure happened
      */
-    public record Trouble(Problem problem, String message, Instant since, Instant at) {}
+    public record PollFailure(FailureKind problem, String message, Instant since, Instant at) {}
 
     /**
      * Why a change failed.
@@ -166,7 +166,7 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFa
      * @param message one sentence for users, without secrets
      * @param at when it was tried
      */
-    public record StepTrouble(String message, Instant at) {}
+    public record StepFailure(String message, Instant at) {}
 
     /** Facts that decisions may use: the last poll succeeded, and no part of them is older than {@code maxAge}. */
     public Optional<Known> fresh(Instant now, Duration maxAge) {
@@ -193,7 +193,7 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> pollFa
 
     /** Whether both lead to the same decisions: times, messages and shard counters are ignored. */
     public boolean meansTheSameAs(ElasticsearchFacts other) {
-        boolean sameFailure = Objects.equals(pollFailure.map(Trouble::problem), other.pollFailure.map(Trouble::problem));
+        boolean sameFailure = Objects.equals(pollFailure.map(PollFailure::problem), other.pollFailure.map(PollFailure::problem));
         boolean sameKnown = (known.isPresent() && other.known.isPresent())
                 ? known.get().meansTheSameAs(other.known.get())
                 : (known.isEmpty() && other.known.isEmpty());

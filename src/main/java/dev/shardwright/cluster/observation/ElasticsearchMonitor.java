@@ -31,7 +31,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
     private final ConcurrentMap<ResourceID, ElasticsearchWatch> clusters = new ConcurrentHashMap<>();
 
     /** How often and how completely a cluster is polled. */
-    public enum Interest {
+    public enum PollMode {
         /** Six requests a minute: health, and every sixth time the nodes instead. More after a change. */
         STEADY(Duration.ofSeconds(10), Depth.BUDGET),
         /** The health and the nodes every second. */
@@ -42,7 +42,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
         private final Duration interval;
         private final Depth depth;
 
-        Interest(Duration interval, Depth depth) {
+        PollMode(Duration interval, Depth depth) {
             this.interval = interval;
             this.depth = depth;
         }
@@ -82,7 +82,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
     }
 
     /** Starts to poll a cluster, or changes how. It is cheap and idempotent: call it at every reconcile. */
-    public void watch(ResourceID cluster, Target target, Interest pollMode) {
+    public void watch(ResourceID cluster, Target target, PollMode pollMode) {
         clusters.computeIfAbsent(cluster, this::newWatch).configure(target, pollMode);
     }
 

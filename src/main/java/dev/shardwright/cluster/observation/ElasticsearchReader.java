@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply.Failure;
 import dev.shardwright.elasticsearch.Target;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class ElasticsearchReader {
             LOG.errorf(e, "internal error while reading from Elasticsearch cluster %s", cluster);
             readings.invalidate();
             String what = e.getClass().getSimpleName();
-            return withFailure(before, Problem.UNEXPECTED, "Internal error in the operator (" + what + ").");
+            return withFailure(before, FailureKind.UNEXPECTED, "Internal error in the operator (" + what + ").");
         }
     }
 
@@ -80,10 +80,10 @@ final class ElasticsearchReader {
         connection.ifPresent(ElasticsearchApi.Connection::close);
     }
 
-    private ElasticsearchFacts withFailure(ElasticsearchFacts before, Problem problem, String message) {
+    private ElasticsearchFacts withFailure(ElasticsearchFacts before, FailureKind problem, String message) {
         Instant now = clock.instant();
-        Instant since = before.pollFailure().map(Trouble::since).orElse(now);
+        Instant since = before.pollFailure().map(PollFailure::since).orElse(now);
         return new ElasticsearchFacts(
-                before.known(), Optional.of(new Trouble(problem, message, since, now)), before.stepFailure());
+                before.known(), Optional.of(new PollFailure(problem, message, since, now)), before.stepFailure());
     }
 }

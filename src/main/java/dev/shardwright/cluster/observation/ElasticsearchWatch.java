@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ClusterReadings.Depth;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepTrouble;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Statistics;
 import dev.shardwright.elasticsearch.Target;
@@ -39,7 +39,7 @@ final class ElasticsearchWatch {
     private final Runnable onChange;
     private volatile ElasticsearchFacts facts = ElasticsearchFacts.NONE;
     private Optional<Target> wanted = Optional.empty();
-    private Interest pollMode = Interest.STEADY;
+    private PollMode pollMode = PollMode.STEADY;
     private Optional<Future<?>> next = Optional.empty();
     private Optional<Requested> requested = Optional.empty();
     private boolean awaited; // a plan needs facts from after its steps
@@ -66,7 +66,7 @@ final class ElasticsearchWatch {
     private record Requested(List<ElasticsearchStep> steps, Instant at) {}
 
     /** The input of a poll; {@code steps} is empty if there are none. */
-    private record Turn(ElasticsearchFacts before, List<ElasticsearchStep> steps, Target target, Depth depth) {}
+    private record PollInput(ElasticsearchFacts before, List<ElasticsearchStep> steps, Target target, Depth depth) {}
 
     ElasticsearchFacts facts() {
         return facts;
@@ -74,17 +74,17 @@ final class ElasticsearchWatch {
 
     /** Uses the connection of the polls, and can run at the same time. */
     Reply<Statistics> statistics() {
-        Optional<Trouble> pollFailure = facts.pollFailure();
+        Optional<PollFailure> pollFailure = facts.pollFailure();
         return pollFailure.isPresent()
                 ? Reply.failure(pollFailure.get().problem(), pollFailure.get().message())
                 : reader.opened().map(ElasticsearchApi.Connection::statistics).orElseGet(ElasticsearchWatch::notPolled);
     }
 
     static <T> Reply<T> notPolled() {
-        return Reply.failure(Problem.NO_ENDPOINT, "The cluster was not polled yet.");
+        return Reply.failure(FailureKind.NO_ENDPOINT, "The cluster was not polled yet.");
     }
 
-    synchronized void configure(Target target, Interest newMode) {
+    synchronized void configure(Target target, PollMode newMode) {
         boolean first = wanted.isEmpty();
         boolean closer = newMode.compareTo(pollMode) > 0;
         boolean mayBeReachable = facts.pollFailure().isPresent() && !wanted.equals(Optional.of(target)); // a new address, say
@@ -131,7 +131,7 @@ final class ElasticsearchWatch {
     }
 
     private void poll() {
-        Turn input = begin();
+        PollInput input = begin();
         ElasticsearchFacts after = input.before();
         boolean changed;
         try {
@@ -144,7 +144,7 @@ final class ElasticsearchWatch {
         }
     }
 
-    private synchronized Turn begin() {
+    private synchronized PollInput begin() {
         Instant oldest = clock.instant().minus(MAX_AGE_OF_STEPS);
         List<ElasticsearchStep> steps = requested
                 .filter(request -> !ended && !request.at().isBefore(oldest))
@@ -153,19 +153,19 @@ final class ElasticsearchWatch {
         requested = Optional.empty();
         pausesAfterSteps = false;
         Depth depth = pollMode.depth();
-        return new Turn(
+        return new PollInput(
                 facts,
                 steps,
                 wanted.orElseThrow(),
                 depth == Depth.BUDGET && !steps.isEmpty() ? Depth.MEMBERS : depth); // who votes may have changed
     }
 
-    private ElasticsearchFacts afterSteps(Turn input) {
+    private ElasticsearchFacts afterSteps(PollInput input) {
         ElasticsearchFacts before = input.before();
         if (input.steps().isEmpty()) {
             return before;
         }
-        Optional<StepTrouble> pollFailure = runner.run(input.steps(), () -> reader.connection(input.target()));
+        Optional<StepFailure> pollFailure = runner.run(input.steps(), () -> reader.connection(input.target()));
         return new ElasticsearchFacts(before.known(), before.pollFailure(), pollFailure);
     }
 
@@ -192,7 +192,7 @@ final class ElasticsearchWatch {
     /** Without an address there is nothing to poll, until the target changes or steps are requested. */
     private boolean hasNothingToPoll(boolean tookSteps) {
         boolean unreachable =
-                facts.pollFailure().filter(t -> t.problem() == Problem.NO_ENDPOINT).isPresent();
+                facts.pollFailure().filter(t -> t.problem() == FailureKind.NO_ENDPOINT).isPresent();
         return unreachable
                 && !tookSteps
                 && requested.isEmpty()

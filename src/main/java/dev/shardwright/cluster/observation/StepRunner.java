@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepTrouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import dev.shardwright.elasticsearch.Reply.Failure;
@@ -32,7 +32,7 @@ final class StepRunner {
      *
      * @return why it failed; empty if all succeeded
      */
-    Optional<StepTrouble> run(List<ElasticsearchStep> steps, Supplier<ElasticsearchApi> api) {
+    Optional<StepFailure> run(List<ElasticsearchStep> steps, Supplier<ElasticsearchApi> api) {
         for (ElasticsearchStep step : steps) {
             Optional<String> failure = failureOf(step, api);
             if (failure.isPresent()) {
@@ -40,7 +40,7 @@ final class StepRunner {
                 if (failing.add(step.getClass())) {
                     LOG.infof("%s: %s", cluster, message);
                 }
-                return Optional.of(new StepTrouble(message, clock.instant()));
+                return Optional.of(new StepFailure(message, clock.instant()));
             }
             failing.remove(step.getClass());
             LOG.infof("%s: %s", cluster, named(step));

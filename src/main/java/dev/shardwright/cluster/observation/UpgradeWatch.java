@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Reply.Failure;
 import dev.shardwright.elasticsearch.UpgradeFacts;
@@ -66,7 +66,7 @@ public final class UpgradeWatch {
             return request.get();
         } catch (RuntimeException e) {
             LOG.error("internal error while checking cluster {} for an upgrade", cluster, e);
-            return Reply.failure(Problem.UNEXPECTED, "Internal error in the operator.");
+            return Reply.failure(FailureKind.UNEXPECTED, "Internal error in the operator.");
         }
     }
 

@@ -42,11 +42,11 @@ final class ClaimPlanner {
             boolean labels = labelled.contains(node);
             boolean grows = !size.equals(VolumeClaims.requested(claim));
             if (labels || grows || marks.containsKey(node)) {
-                actions.add(new KubernetesAction.ShapeClaim(claim, desired(claim, node, labels, marks, size)));
+                actions.add(new KubernetesAction.UpdateClaim(claim, desired(claim, node, labels, marks, size)));
             }
         }
         // Claims of master nodes first, so that there is never only data with a label.
-        actions.sort(Comparator.comparing(e -> !isMasters(((KubernetesAction.ShapeClaim) e).before())));
+        actions.sort(Comparator.comparing(e -> !isMasters(((KubernetesAction.UpdateClaim) e).before())));
         List<KubernetesAction> all = new ArrayList<>(context.seen().claims().stream()
                 .filter(VolumeClaims::isTracked)
                 .map(KubernetesAction.UntrackClaim::new)

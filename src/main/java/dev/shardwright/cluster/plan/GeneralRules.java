@@ -2,7 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import java.util.Optional;
 
 /** Rules for all intents. */
@@ -46,7 +46,7 @@ final class GeneralRules {
         if (s.facts().isPresent()) {
             return Optional.empty();
         }
-        Optional<Trouble> pollFailure = s.seen().elasticsearch().pollFailure();
+        Optional<PollFailure> pollFailure = s.seen().elasticsearch().pollFailure();
         if (pollFailure.isPresent()) {
             return Optional.of("no current information from Elasticsearch: "
                     + pollFailure.get().message());

@@ -12,7 +12,7 @@ public sealed interface KubernetesAction {
     record UntrackClaim(PersistentVolumeClaim claim) implements KubernetesAction {}
 
     /** Writes to a claim: the cluster whose data it holds, the voting exclusion of its node, and the storage size. */
-    record ShapeClaim(PersistentVolumeClaim before, PersistentVolumeClaim desired) implements KubernetesAction {}
+    record UpdateClaim(PersistentVolumeClaim before, PersistentVolumeClaim desired) implements KubernetesAction {}
 
     /** Changes the labels and annotations that a pod or a claim has from spec.metadata. */
     record ChangeMetadata(HasMetadata object, SpecMetadata.Change change) implements KubernetesAction {}

@@ -2,12 +2,12 @@ package dev.shardwright.cluster.plan;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PrepareReport;
 import dev.shardwright.cluster.observation.VolumeClaims;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -34,9 +34,9 @@ public record MasterMajority(boolean certain, String message) {
     /** Why there may be no majority. Empty if there is a master, no answer, or enough volumes are used. */
     public static Optional<MasterMajority> doubt(
             ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap, Instant now) {
-        Optional<Trouble> noMaster = seen.elasticsearch()
+        Optional<PollFailure> noMaster = seen.elasticsearch()
                 .pollFailure()
-                .filter(t -> t.problem() == Problem.NO_MASTER)
+                .filter(t -> t.problem() == FailureKind.NO_MASTER)
                 .filter(t -> !t.at().isBefore(now.minus(BootstrapView.FRESH)));
         boolean formed = bootstrap.uuid().isPresent() && bootstrap.problem().isEmpty();
         if (!formed || noMaster.isEmpty() || seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD)) {

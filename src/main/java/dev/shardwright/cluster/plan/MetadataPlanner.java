@@ -30,7 +30,7 @@ final class MetadataPlanner {
     private static Stream<HasMetadata> object(KubernetesAction action) {
         return switch (action) {
             case KubernetesAction.ReplacePod(var pod, var why) -> Stream.of(pod);
-            case KubernetesAction.ShapeClaim(var before, var desired) -> Stream.of(before);
+            case KubernetesAction.UpdateClaim(var before, var desired) -> Stream.of(before);
             case KubernetesAction.UntrackClaim(var claim) -> Stream.of(claim);
             default -> Stream.of();
         };

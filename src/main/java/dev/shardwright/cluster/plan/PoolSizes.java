@@ -12,7 +12,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -76,7 +76,7 @@ public final class PoolSizes {
                 && s.seen()
                         .elasticsearch()
                         .pollFailure()
-                        .filter(t -> t.problem() == Problem.NO_MASTER)
+                        .filter(t -> t.problem() == FailureKind.NO_MASTER)
                         .isPresent()
                 && s.seen().claims().stream()
                         .anyMatch(c -> VolumeClaims.isLabelled(c)

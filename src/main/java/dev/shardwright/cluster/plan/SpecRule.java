@@ -17,7 +17,7 @@ import dev.shardwright.cluster.resources.PodFiles;
 import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.ProtectedPodFields;
 import dev.shardwright.cluster.resources.Revision;
-import dev.shardwright.cluster.resources.Settings;
+import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.cluster.resources.TemplateOverlay;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
@@ -180,7 +180,7 @@ public enum SpecRule {
     }
 
     private static List<Problem> owned(String field, Map<String, Object> config, boolean zones) {
-        return Settings.flatten(config).keySet().stream()
+        return YmlSettings.flatten(config).keySet().stream()
                 .flatMap(key -> OwnedSettings.why(key, zones)
                         .map(why -> invalid(field + ": " + key + " is set by the operator: " + why + "; remove it"))
                         .stream())

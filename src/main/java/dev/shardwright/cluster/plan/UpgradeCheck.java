@@ -8,12 +8,12 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.resources.RemovedSettings;
-import dev.shardwright.cluster.resources.Settings;
+import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.elasticsearch.Deprecations;
 import dev.shardwright.elasticsearch.Deprecations.Issue;
 import dev.shardwright.elasticsearch.IndexSupport;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.ShortList;
@@ -124,7 +124,7 @@ final class UpgradeCheck {
     }
 
     private void removed(String field, Map<String, Object> config) {
-        List<String> gone = Settings.flatten(config).keySet().stream()
+        List<String> gone = YmlSettings.flatten(config).keySet().stream()
                 .filter(key -> RemovedSettings.contain(key, running.major(), wanted.major()))
                 .toList();
         if (!gone.isEmpty()) {
@@ -158,7 +158,7 @@ final class UpgradeCheck {
                 && Stream.concat(
                                 Stream.of(spec.config()),
                                 spec.nodePools().stream().map(NodePool::config))
-                        .flatMap(config -> Settings.flatten(config).keySet().stream())
+                        .flatMap(config -> YmlSettings.flatten(config).keySet().stream())
                         .noneMatch((issue.message() + issue.details())::contains);
     }
 
@@ -203,7 +203,7 @@ final class UpgradeCheck {
 
     /** Elasticsearch does not allocate replicas to such a node, also not those that it held before its restart. */
     private void disks() {
-        Room capacity = facts.capacity();
+        ClusterCapacity capacity = facts.capacity();
         List<String> full = capacity.disks().stream()
                 .filter(disk -> disk.available() < capacity.low().free(disk.total()))
                 .map(NodeDisk::node)

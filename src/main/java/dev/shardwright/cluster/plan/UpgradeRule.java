@@ -39,7 +39,7 @@ public final class UpgradeRule {
     private UpgradeRule() {}
 
     /** The result of a check that a user requested. */
-    public record Verdict(ConditionReason reason, String message) {}
+    public record CheckResult(ConditionReason reason, String message) {}
 
     /** Whether the facts for a check are needed: for an upgrade in the spec, or because a user requested a check. */
     public static boolean needsFacts(ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap) {
@@ -99,19 +99,19 @@ public final class UpgradeRule {
     }
 
     /** The result of the check in {@code update.check}; empty if there is none in the spec. */
-    public static Optional<Verdict> requested(ElasticCluster cluster, Observation seen) {
+    public static Optional<CheckResult> requested(ElasticCluster cluster, Observation seen) {
         return ElasticVersion.parse(cluster.getSpec().update().check()).map(wanted -> {
             String version = "Elasticsearch " + wanted + ": ";
             Optional<ElasticVersion> running = running(cluster, seen).min(Comparator.naturalOrder());
             if (running.isEmpty() || seen.upgrade().isEmpty()) {
-                return new Verdict(ConditionReason.CheckPending, version + "the check has not finished yet");
+                return new CheckResult(ConditionReason.CheckPending, version + "the check has not finished yet");
             }
             return switch (seen.upgrade().get().reply()) {
                 case Failure<UpgradeFacts>(var problem, var message) ->
-                    new Verdict(ConditionReason.CheckPending, version + "not known yet. " + message);
+                    new CheckResult(ConditionReason.CheckPending, version + "not known yet. " + message);
                 case Answer<UpgradeFacts>(var facts) -> {
                     Findings found = UpgradeCheck.of(cluster.getSpec(), running.get(), wanted, facts);
-                    yield new Verdict(
+                    yield new CheckResult(
                             found.obstacles().isEmpty() ? ConditionReason.NoObstacles : ConditionReason.ObstaclesFound,
                             version + text(found));
                 }

@@ -12,15 +12,15 @@ final class ElasticsearchYml {
 
     static String of(ElasticCluster cluster, NodePool pool) {
         TreeMap<String, Object> settings = new TreeMap<>();
-        settings.putAll(Settings.flatten(cluster.getSpec().config()));
-        settings.putAll(Settings.flatten(pool.config()));
+        settings.putAll(YmlSettings.flatten(cluster.getSpec().config()));
+        settings.putAll(YmlSettings.flatten(pool.config()));
         settings.putAll(OwnedSettings.values(cluster, pool));
-        return Settings.write(settings);
+        return YmlSettings.write(settings);
     }
 
     /** The roles in a file that this class created; none if it is not valid. */
     static List<String> roles(String yml) {
-        return Settings.read(yml, OwnedSettings.ROLES, String[].class)
+        return YmlSettings.read(yml, OwnedSettings.ROLES, String[].class)
                 .map(roles -> List.of(roles))
                 .orElse(List.of());
     }

@@ -6,7 +6,7 @@ import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.kubernetes.Names;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class OwnedSettings {
         KEYS.put("node.remote_cluster_client", "use nodePools[].roles");
         KEYS.put("node.attr.zone", "use placement.zoneKey");
         KEYS.put("node.attr." + ClusterSettings.DRAIN_ATTRIBUTE, "the operator needs it to drain nodes");
-        KEYS.put("node.attr." + NodeView.POD_ATTRIBUTE, "the operator needs it to recognize restarted nodes");
+        KEYS.put("node.attr." + Member.POD_ATTRIBUTE, "the operator needs it to recognize restarted nodes");
         KEYS.put("node.store.allow_mmap", "use kernel.maxMapCount.mode: DisableMmap");
         KEYS.put("network.host", "nodes listen on all addresses of their pod");
         KEYS.put("network.bind_host", "nodes listen on all addresses of their pod");
@@ -112,7 +112,7 @@ public final class OwnedSettings {
         owned.put("node.name", "${POD_NAME}");
         // The operator drains nodes by this attribute. Administrators use other attributes in their filters.
         owned.put("node.attr." + ClusterSettings.DRAIN_ATTRIBUTE, "${POD_NAME}");
-        owned.put("node.attr." + NodeView.POD_ATTRIBUTE, "${POD_UID}");
+        owned.put("node.attr." + Member.POD_ATTRIBUTE, "${POD_UID}");
         owned.put(ROLES, pool.roles().stream().map(NodeRole::elasticsearchName).toList());
         owned.put("network.host", "0.0.0.0");
         owned.put("network.publish_host", "${POD_IP}");
@@ -121,7 +121,7 @@ public final class OwnedSettings {
         owned.put(
                 "discovery.seed_hosts",
                 Names.nodesService(name) + "." + cluster.getMetadata().getNamespace() + ".svc");
-        if (Readiness.hasPort(spec.version())) {
+        if (ReadinessProbe.hasPort(spec.version())) {
             owned.put("readiness.port", Names.READINESS_PORT);
         }
         if (spec.kernel().maxMapCount().mode() == MaxMapCount.Mode.DisableMmap) {

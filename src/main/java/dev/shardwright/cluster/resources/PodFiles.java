@@ -39,7 +39,7 @@ public final class PodFiles {
         if (!cluster.getSpec().plugins().isEmpty()) {
             files.put("install-plugins.sh", PLUGINS);
         }
-        if (!Readiness.hasPort(cluster.getSpec().version())) {
+        if (!ReadinessProbe.hasPort(cluster.getSpec().version())) {
             files.put("ready.sh", READY);
             files.put("scheme", cluster.getSpec().http().tls().enabled() ? "https" : "http");
         }

@@ -176,7 +176,7 @@ final class PodTemplate {
                 .withProtocol("TCP")
                 .endPort()
                 .withResources(Heap.resources(pool))
-                .withReadinessProbe(Readiness.probe(cluster.getSpec().version()))
+                .withReadinessProbe(ReadinessProbe.probe(cluster.getSpec().version()))
                 // prepare.sh makes Elasticsearch write there why it cannot start.
                 .withTerminationMessagePath(PodPaths.LOGS + "/termination-log")
                 .withTerminationMessagePolicy("FallbackToLogsOnError")

@@ -28,7 +28,7 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
     public static HttpCertificateCopy of(
             String source, Optional<Secret> supplied, StoredCertificate stored, CertificateChecks checks, Instant now) {
         StoredCertificate offered = StoredCertificate.of(source, supplied);
-        Optional<SuppliedCertificate.Flaw> offeredProblem = problem(offered, checks, now);
+        Optional<SuppliedCertificate.Defect> offeredProblem = problem(offered, checks, now);
         if (offeredProblem.isEmpty()) {
             StoredCertificate copy =
                     new StoredCertificate(stored.name(), offered.certificate(), offered.key(), offered.trust());
@@ -47,7 +47,7 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
                             missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec,
                             what + ": provide a valid certificate there or remove the field")));
         }
-        ConditionReason reason = offeredProblem.get() == SuppliedCertificate.Flaw.EXPIRED
+        ConditionReason reason = offeredProblem.get() == SuppliedCertificate.Defect.EXPIRED
                 ? ConditionReason.HttpCertificateExpired
                 : missing ? ConditionReason.HttpCertificateMissing : ConditionReason.HttpCertificateBroken;
         return new HttpCertificateCopy(
@@ -72,18 +72,18 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
                 : "";
     }
 
-    private static boolean isMissing(SuppliedCertificate.Flaw problem) {
-        return problem == SuppliedCertificate.Flaw.CERTIFICATE_MISSING || problem == SuppliedCertificate.Flaw.KEY_MISSING;
+    private static boolean isMissing(SuppliedCertificate.Defect problem) {
+        return problem == SuppliedCertificate.Defect.CERTIFICATE_MISSING || problem == SuppliedCertificate.Defect.KEY_MISSING;
     }
 
     /** Nodes can also start with an expired certificate. */
     private static boolean isGoodEnough(StoredCertificate stored, CertificateChecks checks, Instant now) {
         return problem(stored, checks, now)
-                .filter(problem -> problem != SuppliedCertificate.Flaw.EXPIRED)
+                .filter(problem -> problem != SuppliedCertificate.Defect.EXPIRED)
                 .isEmpty();
     }
 
-    private static Optional<SuppliedCertificate.Flaw> problem(
+    private static Optional<SuppliedCertificate.Defect> problem(
             StoredCertificate certificate, CertificateChecks checks, Instant now) {
         return checks.supplied(certificate.certificate(), certificate.key(), certificate.trust())
                 .problem(now);

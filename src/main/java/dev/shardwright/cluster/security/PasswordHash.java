@@ -25,7 +25,7 @@ public final class PasswordHash {
     /**
      * Hashes a password with a new salt. This is slow, so that an attacker who has the hash cannot try many passwords.
      *
-     * @throws UnfitPasswordException if the password is empty or longer than 72 bytes in UTF-8
+     * @throws InvalidPasswordException if the password is empty or longer than 72 bytes in UTF-8
      */
     public static String hash(String password) {
         return hash(password, COST);
@@ -35,7 +35,7 @@ public final class PasswordHash {
      * The same, but fast. Use it only for a password from {@link Passwords#generate}, which is too long and random to
      * be guessed.
      *
-     * @throws UnfitPasswordException if the password is empty or longer than 72 bytes in UTF-8
+     * @throws InvalidPasswordException if the password is empty or longer than 72 bytes in UTF-8
      */
     public static String hashOfRandom(String password) {
         return hash(password, COST_OF_RANDOM);
@@ -44,10 +44,10 @@ public final class PasswordHash {
     private static String hash(String password, int cost) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         if (bytes.length == 0) {
-            throw new UnfitPasswordException("the password is empty");
+            throw new InvalidPasswordException("the password is empty");
         }
         if (bytes.length > LIMIT_BYTES) {
-            throw new UnfitPasswordException(
+            throw new InvalidPasswordException(
                     "the password has " + bytes.length + " bytes, but at most " + LIMIT_BYTES + " are allowed");
         }
         byte[] salt = new byte[SALT_BYTES];
@@ -70,8 +70,8 @@ public final class PasswordHash {
     }
 
     /** A password cannot be hashed without loss. The message never contains it. */
-    public static final class UnfitPasswordException extends RuntimeException {
-        UnfitPasswordException(String message) {
+    public static final class InvalidPasswordException extends RuntimeException {
+        InvalidPasswordException(String message) {
             super(message);
         }
     }

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.elasticsearch.ClusterHealth;
@@ -39,7 +39,7 @@ final class ConditionMessages {
     }
 
     /** Why there are no current facts from Elasticsearch. */
-    static String of(Trouble pollFailure) {
+    static String of(PollFailure pollFailure) {
         String since = " since " + pollFailure.since().truncatedTo(ChronoUnit.SECONDS) + ": ";
         return switch (pollFailure.problem()) {
             case NO_ENDPOINT -> "no node is running that the operator can connect to";

@@ -4,7 +4,7 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class ReadyCondition {
                             + " stopped, and their volumes are kept");
         }
         if (facts.isEmpty()) {
-            Optional<Trouble> pollFailure = report.seen().elasticsearch().pollFailure();
+            Optional<PollFailure> pollFailure = report.seen().elasticsearch().pollFailure();
             return condition(
                     report,
                     pollFailure.map(ReadyCondition::reason).orElse(ConditionReason.WaitingForElasticsearch),
@@ -64,7 +64,7 @@ final class ReadyCondition {
                 : "; nodes not in the cluster: " + ConditionMessages.of(report.missing());
     }
 
-    private static ConditionReason reason(Trouble pollFailure) {
+    private static ConditionReason reason(PollFailure pollFailure) {
         return switch (pollFailure.problem()) {
             case NO_ENDPOINT, UNREACHABLE -> ConditionReason.Unreachable;
             case TIMED_OUT -> ConditionReason.TimedOut;

@@ -8,7 +8,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.capacity.CapacityRisk;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.BootstrapView;
@@ -39,7 +39,7 @@ public record ReconcileResult(
         List<AutoscalingStatus> sizes,
         Credentials credentials,
         List<ApplyFailure> failures,
-        Interest pollMode,
+        PollMode pollMode,
         Optional<CapacityRisk> capacity,
         Instant now) {
     /**

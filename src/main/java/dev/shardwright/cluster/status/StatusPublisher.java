@@ -44,9 +44,9 @@ public final class StatusPublisher {
         ElasticClusterStatus status = StatusReport.of(report);
         Optional<ElasticClusterStatus> written = Optional.ofNullable(cluster.getStatus());
         return switch (gate.decide(ResourceID.fromResource(cluster), written, status, report.now())) {
-            case StatusGate.Verdict.Same() -> Optional.empty();
-            case StatusGate.Verdict.Later(var after) -> Optional.of(after);
-            case StatusGate.Verdict.Write() -> {
+            case StatusGate.Decision.Same() -> Optional.empty();
+            case StatusGate.Decision.Later(var after) -> Optional.of(after);
+            case StatusGate.Decision.Write() -> {
                 Optional<Duration> again = write(cluster, status, context);
                 if (again.isEmpty()) {
                     events.write(cluster, written, status, report.now());

@@ -10,8 +10,8 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepTrouble;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.BootstrapDecision;
 import dev.shardwright.cluster.plan.NodePlan;
@@ -172,7 +172,7 @@ public final class StatusReport {
                 .filter(n -> n.intent() != NodePlanStatus.Intent.Keep || n.state() != NodeCondition.State.Member)
                 .toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
-            return report.pollMode() == Interest.STEADY || !report.wasTrue(ConditionType.Reconciling)
+            return report.pollMode() == PollMode.STEADY || !report.wasTrue(ConditionType.Reconciling)
                     ? reconciling(report, ConditionReason.Done, "the cluster matches the spec")
                     : reconciling(
                             report,
@@ -182,7 +182,7 @@ public final class StatusReport {
         }
         String steps = Stream.concat(
                         report.failures().stream().map(ApplyFailure::message),
-                        report.seen().elasticsearch().stepFailure().stream().map(StepTrouble::message))
+                        report.seen().elasticsearch().stepFailure().stream().map(StepFailure::message))
                 .findFirst()
                 .map(m -> "retrying: " + m + (changing.isEmpty() ? "" : "; "))
                 .orElse("");

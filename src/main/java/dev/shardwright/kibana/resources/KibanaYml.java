@@ -3,7 +3,7 @@ package dev.shardwright.kibana.resources;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.kibana.KibanaSpec;
-import dev.shardwright.cluster.resources.Settings;
+import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kubernetes.KibanaNames;
@@ -26,7 +26,7 @@ public final class KibanaYml {
         Map<String, Object> settings = new TreeMap<>();
         settings.put("server.host", "0.0.0.0");
         settings.put("monitoring.ui.container.elasticsearch.enabled", true);
-        settings.putAll(Settings.flatten(spec.config()));
+        settings.putAll(YmlSettings.flatten(spec.config()));
         settings.putAll(inputs.secureSettings());
         settings.putIfAbsent("server.name", inputs.kibana().getMetadata().getName());
         settings.put("server.port", KibanaNames.PORT);
@@ -48,7 +48,7 @@ public final class KibanaYml {
         settings.putAll(inputs.keys());
         settings.computeIfPresent(
                 KeysRule.EARLIER, (name, keys) -> without(inputs.keys().get(KeysRule.SAVED_OBJECTS), keys));
-        return Settings.write(settings);
+        return YmlSettings.write(settings);
     }
 
     /** Kibana does not start if the earlier keys contain the current one, as they do before a user changes the key. */
@@ -79,14 +79,14 @@ public final class KibanaYml {
 
     /** The user in a file that this class created. */
     public static Optional<Login> login(String yml) {
-        return Settings.read(yml, USERNAME, String.class)
-                .flatMap(user -> Settings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
+        return YmlSettings.read(yml, USERNAME, String.class)
+                .flatMap(user -> YmlSettings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
     }
 
     /** The encryption keys in a file that this class created. */
     public static Optional<Map<String, String>> keys(String yml) {
         Map<String, String> keys = new TreeMap<>();
-        KeysRule.NAMES.forEach(name -> Settings.read(yml, name, String.class).ifPresent(key -> keys.put(name, key)));
+        KeysRule.NAMES.forEach(name -> YmlSettings.read(yml, name, String.class).ifPresent(key -> keys.put(name, key)));
         return Optional.of(keys).filter(all -> all.size() == KeysRule.NAMES.size());
     }
 }

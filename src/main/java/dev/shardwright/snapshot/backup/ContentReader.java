@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.backup;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.verification.CountIndex;
@@ -32,8 +32,8 @@ final class ContentReader {
     private static final Duration GRACE_PERIOD = Duration.ofMinutes(3);
 
     /** An index can have these while the cluster answers for others, for example because of a corrupt shard. */
-    private static final Set<Problem> OF_ONE_INDEX = EnumSet.of(
-            Problem.FORBIDDEN, Problem.TIMED_OUT, Problem.SERVER_ERROR, Problem.UNEXPECTED, Problem.MALFORMED);
+    private static final Set<FailureKind> OF_ONE_INDEX = EnumSet.of(
+            FailureKind.FORBIDDEN, FailureKind.TIMED_OUT, FailureKind.SERVER_ERROR, FailureKind.UNEXPECTED, FailureKind.MALFORMED);
 
     private final WorkflowRun<Snapshot, SnapshotStatus> run;
     private final TargetCluster cluster;

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.HOURS))
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
-public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, SnapshotStatus, KubernetesReferences>
+public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, SnapshotStatus, KubernetesSnapshotReferences>
         implements Cleaner<Snapshot> {
     public SnapshotReconciler(
             KubernetesClient client, InstantSource clock, ClusterDirectory directory, ConnectionPool connections) {
@@ -55,7 +55,7 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
                                 .collect(Collectors.toSet()))
                         .build(),
                 context);
-        references = new KubernetesReferences(client, clock, directory, repositories, signal::changed);
+        references = new KubernetesSnapshotReferences(client, clock, directory, repositories, signal::changed);
         return List.of(signal, repositories);
     }
 

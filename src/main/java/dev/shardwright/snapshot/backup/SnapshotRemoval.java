@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     private final WorkflowRun<Snapshot, SnapshotStatus> run;
-    private final References references;
+    private final SnapshotReferences references;
     private final TargetCluster cluster;
     private final Events events;
 
@@ -31,7 +31,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     }
 
     SnapshotRemoval(
-            WorkflowRun<Snapshot, SnapshotStatus> run, References references, TargetClusters clusters, Events events) {
+            WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferences references, TargetClusters clusters, Events events) {
         this.run = run;
         this.references = references;
         this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);

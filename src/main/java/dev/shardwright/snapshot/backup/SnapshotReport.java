@@ -12,7 +12,7 @@ import dev.shardwright.elasticsearch.SnapshotProgress;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
-import dev.shardwright.snapshot.reconcile.Pace;
+import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.verification.Counts;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,7 +73,7 @@ final class SnapshotReport {
                 .percent(percent)
                 .shards(shards.orElse(before.shards()))
                 .bytes(bytes.orElse(before.bytes()))
-                .eta(elapsed.flatMap(e -> Pace.timeLeft(e, percent)).orElse(null))
+                .eta(elapsed.flatMap(e -> Progress.timeLeft(e, percent)).orElse(null))
                 .duration(null)
                 .version(info.version().orElse(null))
                 .failures(null)
@@ -87,7 +87,7 @@ final class SnapshotReport {
      */
     private static int percent(SnapshotProgress progress) {
         SnapshotProgress.Stages stages = progress.shards();
-        int ofBegun = Pace.percent(
+        int ofBegun = Progress.percent(
                 new ShardProgress(stages.total(), stages.done(), stages.failed()),
                 new ByteProgress(progress.added().bytes(), progress.done().bytes()));
         boolean byBytes = progress.added().bytes() > 0 && stages.total() > 0;
@@ -180,7 +180,7 @@ final class SnapshotReport {
                 .indices(info.indices().size())
                 .documents(counts == null ? before.documents() : Long.valueOf(counts.documents()))
                 .duration(info.start()
-                        .flatMap(start -> info.end().map(end -> Pace.format(Duration.between(start, end))))
+                        .flatMap(start -> info.end().map(end -> Progress.format(Duration.between(start, end))))
                         .orElse(null))
                 .version(info.version().orElse(null))
                 .failures(info.failures().stream()

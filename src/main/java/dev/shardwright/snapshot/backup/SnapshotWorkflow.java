@@ -10,14 +10,14 @@ import dev.shardwright.elasticsearch.NewSnapshot;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
-import dev.shardwright.snapshot.reconcile.Pace;
+import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -42,14 +42,14 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofSeconds(1);
     private final WorkflowRun<Snapshot, SnapshotStatus> run;
-    private final References references;
+    private final SnapshotReferences references;
     private final TargetCluster cluster;
     private final OwnObjects objects;
     private final ContentReader reader;
 
     SnapshotWorkflow(
             WorkflowRun<Snapshot, SnapshotStatus> run,
-            References references,
+            SnapshotReferences references,
             TargetClusters clusters,
             OwnObjects objects) {
         this.run = run;
@@ -111,8 +111,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                         SnapshotReason.Preparing,
                         "the ConfigMap with the list of indices is missing: it is created again"));
         String repository = repository();
-        Verdict<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
-        if (outcome instanceof Verdict.Refused<Done>(var why)) {
+        Outcome<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
+        if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (why.type().equals("index_not_found_exception")) {
                 throw startOver(SnapshotReason.IndexDeleted, ErrorText.of(why));
             }
@@ -132,7 +132,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             } else {
                 run.progress(running);
             }
-            run.sleep(Pace.pollInterval(status().startedAt(), run.now()));
+            run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
             info = find().orElseThrow();
         }
         return info;
@@ -193,11 +193,11 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     private Optional<SnapshotInfo> readSnapshot() {
         String repository = repository();
-        Verdict<Optional<SnapshotInfo>> outcome = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
+        Outcome<Optional<SnapshotInfo>> outcome = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
         return switch (outcome) {
-            case Verdict.Refused<Optional<SnapshotInfo>>(var why) ->
+            case Outcome.Refused<Optional<SnapshotInfo>>(var why) ->
                 throw new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
-            case Verdict.Granted<Optional<SnapshotInfo>>(var info) -> {
+            case Outcome.Accepted<Optional<SnapshotInfo>>(var info) -> {
                 info.filter(i -> !SnapshotCounts.isTakenFor(run.resource(), i)).ifPresent(i -> {
                     throw new FailedException(
                             SnapshotReason.NameTaken,
@@ -214,8 +214,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         String repository = repository();
         return cluster.ask(api -> Reply.answer(
                 api.progress(repository, status().snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
-                    case Verdict.Granted<Optional<SnapshotProgress>>(var progress) -> progress;
-                    case Verdict.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
+                    case Outcome.Accepted<Optional<SnapshotProgress>>(var progress) -> progress;
+                    case Outcome.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
                 })));
     }
 
@@ -264,8 +264,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         return Registration.name(prerequisites().repository());
     }
 
-    private Prerequisites prerequisites() {
-        return new Prerequisites(run.resource(), references);
+    private SnapshotPrerequisites prerequisites() {
+        return new SnapshotPrerequisites(run.resource(), references);
     }
 
     private SnapshotReport report() {

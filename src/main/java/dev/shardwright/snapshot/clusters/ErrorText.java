@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.clusters;
 
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeComplaint;
+import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -40,14 +40,14 @@ public final class ErrorText {
     }
 
     /** The nodes that reported an error, always in the same order. */
-    public static List<NodeComplaint> nodes(ErrorResponse why) {
+    public static List<NodeError> nodes(ErrorResponse why) {
         return why.nodes().stream()
                 .sorted(Comparator.comparing(ErrorText::name))
                 .toList();
     }
 
     /** The name of a node that reported an error, or its ID. */
-    public static String name(NodeComplaint node) {
+    public static String name(NodeError node) {
         return node.nodeName().orElse(node.nodeId());
     }
 

@@ -2,9 +2,9 @@ package dev.shardwright.snapshot.clusters;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.workflow.WaitingException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,7 +38,7 @@ public final class TargetCluster {
     }
 
     /** The reason of the condition for a request without an answer. */
-    public static SnapshotReason reason(Problem problem) {
+    public static SnapshotReason reason(FailureKind problem) {
         return switch (problem) {
             case UNAUTHORIZED, FORBIDDEN -> SnapshotReason.Unauthorized;
             case TLS -> SnapshotReason.CertificateNotTrusted;
@@ -50,10 +50,10 @@ public final class TargetCluster {
     }
 
     /** The answer to a request that must succeed. If the cluster refuses it, the workflow must wait. */
-    public <T> T require(Function<DataApi, Reply<Verdict<T>>> request) {
+    public <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
         return switch (ask(request)) {
-            case Verdict.Granted<T>(var value) -> value;
-            case Verdict.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+            case Outcome.Accepted<T>(var value) -> value;
+            case Outcome.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
         };
     }
 

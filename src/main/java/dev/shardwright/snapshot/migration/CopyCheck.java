@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * The checks before indices of the target are overwritten, and before the application uses them. They need the counts of
  * the snapshots. Without these, the migration has failed.
  */
-record CopyCheck(Migration migration, References references, MigrationClusters clusters) {
+record CopyCheck(Migration migration, MigrationReferences references, MigrationClusters clusters) {
     /** An index that was written to while the snapshot was taken; empty if the snapshot is exact. */
     static Optional<String> inexactIndex(Counts counts) {
         return counts.indices().entrySet().stream()

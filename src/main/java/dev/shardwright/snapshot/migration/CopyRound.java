@@ -13,7 +13,7 @@ import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.snapshot.repository.Readiness;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * The current round: a Snapshot on the source, and its Restore on the target. They are created when they are needed. If
  * one of them is not ready yet, the workflow waits.
  */
-record CopyRound(Migration migration, References references) {
+record CopyRound(Migration migration, MigrationReferences references) {
     /** The number of the current round; the first copy is {@link ChildResources#FIRST}. */
     static int number(Migration migration) {
         return Optional.ofNullable(migration.getStatus())
@@ -43,7 +43,7 @@ record CopyRound(Migration migration, References references) {
     void requireRepositories() {
         for (SnapshotRepository repository :
                 List.of(children().source(), children().target())) {
-            Readiness.blocker(child(repository)).ifPresent(why -> {
+            RepositoryReadiness.blocker(child(repository)).ifPresent(why -> {
                 throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
             });
         }

@@ -10,9 +10,9 @@ import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.selection.Expressions;
@@ -34,8 +34,8 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     /** After so many requests in a row without an answer, the other indices are tried later. */
     private static final int MOST_UNANSWERED = 3;
     /** The cluster has answered, so it may accept the request for other indices. For example, the disk of one node is full. */
-    private static final Set<Problem> ANSWERS =
-            EnumSet.of(Problem.FORBIDDEN, Problem.BUSY, Problem.SERVER_ERROR, Problem.UNEXPECTED, Problem.MALFORMED);
+    private static final Set<FailureKind> ANSWERS =
+            EnumSet.of(FailureKind.FORBIDDEN, FailureKind.BUSY, FailureKind.SERVER_ERROR, FailureKind.UNEXPECTED, FailureKind.MALFORMED);
 
     /** The indices of the source that these names and patterns select. */
     SourceIndices sourceIndices(List<String> selected) {
@@ -44,8 +44,8 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
 
     /** Blocks writes to an index, and waits for the writes in progress. A deleted index is ignored. */
     void blockWrites(String index) {
-        Verdict<WriteBlock> outcome = source.ask(api -> api.blockWrites(index));
-        if (outcome instanceof Verdict.Refused<WriteBlock>(var why)
+        Outcome<WriteBlock> outcome = source.ask(api -> api.blockWrites(index));
+        if (outcome instanceof Outcome.Refused<WriteBlock>(var why)
                 && !why.type().equals(GONE)) {
             if (why.type().equals(BUSY)) {
                 throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
@@ -57,7 +57,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     /** Allows writes to all of these indices that exist and are blocked. */
     void allowWrites(List<String> indices) {
         Set<String> ours = Set.copyOf(indices);
-        source.require(api -> Verdict.then(
+        source.require(api -> Outcome.then(
                 api.indices(List.of()),
                 all -> allowWrites(
                         api,
@@ -70,11 +70,11 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     }
 
     /** If the cluster refuses the request for one index, the others are opened all the same. */
-    private static Reply<Verdict<Done>> allowWrites(DataApi api, List<String> blocked) {
-        Reply<Verdict<Done>> result = Reply.answer(new Verdict.Granted<>(new Done()));
+    private static Reply<Outcome<Done>> allowWrites(DataApi api, List<String> blocked) {
+        Reply<Outcome<Done>> result = Reply.answer(new Outcome.Accepted<>(new Done()));
         int unanswered = 0;
         for (String index : blocked) {
-            Reply<Verdict<Done>> reply = api.allowWrites(index);
+            Reply<Outcome<Done>> reply = api.allowWrites(index);
             if (!isOpen(reply)) {
                 result = reply;
             }
@@ -90,9 +90,9 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         return !(reply instanceof Reply.Failure<?> failure) || ANSWERS.contains(failure.problem());
     }
 
-    private static boolean isOpen(Reply<Verdict<Done>> reply) {
+    private static boolean isOpen(Reply<Outcome<Done>> reply) {
         return reply.asOptional()
-                .filter(outcome -> !(outcome instanceof Verdict.Refused<Done>(var why))
+                .filter(outcome -> !(outcome instanceof Outcome.Refused<Done>(var why))
                         || why.type().equals(GONE))
                 .isPresent();
     }
@@ -122,8 +122,8 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     /** If a shard does not answer, or the cluster refuses the request, the index may have changed. */
     private boolean isChanged(String index, IndexOperations counted) {
         return switch (source.ask(api -> api.operations(List.of(index)))) {
-            case Verdict.Refused<Map<String, IndexOperations>> refused -> true;
-            case Verdict.Granted<Map<String, IndexOperations>>(var now) -> !counted.equals(now.get(index));
+            case Outcome.Refused<Map<String, IndexOperations>> refused -> true;
+            case Outcome.Accepted<Map<String, IndexOperations>>(var now) -> !counted.equals(now.get(index));
         };
     }
 
@@ -148,13 +148,13 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         if (aliases.isEmpty()) {
             return;
         }
-        Verdict<Done> outcome = target.ask(api -> {
+        Outcome<Done> outcome = target.ask(api -> {
             check.run();
             return api.changeAliases(aliases.stream()
                     .<AliasAction>map(a -> new AliasAction.Add(a.alias(), a.index(), false))
                     .toList());
         });
-        if (outcome instanceof Verdict.Refused<Done>(var why)) {
+        if (outcome instanceof Outcome.Refused<Done>(var why)) {
             throw refused("the aliases could not be created on the target: ", why);
         }
     }
@@ -163,17 +163,17 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     void removeAliases(List<AliasSwitch> aliases) {
         if (!aliases.isEmpty()) {
             target.require(
-                    api -> Verdict.then(Verdict.accepted(api.aliases()), all -> removeAliases(api, aliases, all)));
+                    api -> Outcome.then(Outcome.accepted(api.aliases()), all -> removeAliases(api, aliases, all)));
         }
     }
 
-    private static Reply<Verdict<Done>> removeAliases(DataApi api, List<AliasSwitch> aliases, List<AliasInfo> all) {
+    private static Reply<Outcome<Done>> removeAliases(DataApi api, List<AliasSwitch> aliases, List<AliasInfo> all) {
         List<AliasAction> existing = aliases.stream()
                 .filter(a -> all.stream()
                         .anyMatch(i -> i.alias().equals(a.alias()) && i.index().equals(a.index())))
                 .<AliasAction>map(a -> new AliasAction.Remove(a.alias(), a.index()))
                 .toList();
-        return existing.isEmpty() ? Reply.answer(new Verdict.Granted<>(new Done())) : api.changeAliases(existing);
+        return existing.isEmpty() ? Reply.answer(new Outcome.Accepted<>(new Done())) : api.changeAliases(existing);
     }
 
     private static FailedException refused(String failure, ErrorResponse why) {

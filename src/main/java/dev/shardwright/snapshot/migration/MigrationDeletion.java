@@ -29,10 +29,10 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
     private static final int MOST_EVENTS = 20;
 
     private final WorkflowRun<Migration, MigrationStatus> run;
-    private final References references;
+    private final MigrationReferences references;
     private final MigrationWorkflow migration;
 
-    MigrationDeletion(WorkflowRun<Migration, MigrationStatus> run, References references, TargetClusters connections) {
+    MigrationDeletion(WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.run = run;
         this.references = references;
         this.migration = new MigrationWorkflow(run, references, connections);

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.HOURS))
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
-public final class MigrationReconciler extends WorkflowReconciler<Migration, MigrationStatus, KubernetesReferences>
+public final class MigrationReconciler extends WorkflowReconciler<Migration, MigrationStatus, KubernetesMigrationReferences>
         implements Cleaner<Migration> {
 
     public MigrationReconciler(
@@ -42,7 +42,7 @@ public final class MigrationReconciler extends WorkflowReconciler<Migration, Mig
 
     @Override
     public List<EventSource<?, Migration>> prepareEventSources(EventSourceContext<Migration> context) {
-        references = new KubernetesReferences(client, clock, directory, context, signal::changed);
+        references = new KubernetesMigrationReferences(client, clock, directory, context, signal::changed);
         List<EventSource<?, Migration>> all = new ArrayList<>(references.sources());
         all.add(signal);
         return all;

@@ -59,10 +59,10 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             EnumSet.of(Phase.Blocking, Phase.DeltaSnapshotting, Phase.DeltaRestoring);
 
     private final WorkflowRun<Migration, MigrationStatus> run;
-    private final References references;
+    private final MigrationReferences references;
     private final MigrationClusters clusters;
 
-    MigrationWorkflow(WorkflowRun<Migration, MigrationStatus> run, References references, TargetClusters connections) {
+    MigrationWorkflow(WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.run = run;
         this.references = references;
         this.clusters = new MigrationClusters(

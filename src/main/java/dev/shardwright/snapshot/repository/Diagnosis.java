@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeComplaint;
+import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -157,7 +157,7 @@ record Diagnosis(SnapshotReason reason, String message) {
 
     private static List<Message> messages(ErrorResponse error) {
         List<Message> messages = new ArrayList<>();
-        for (NodeComplaint node : ErrorText.nodes(error)) {
+        for (NodeError node : ErrorText.nodes(error)) {
             messages.add(new Message(Optional.of(ErrorText.name(node)), ErrorText.steady(node.text())));
         }
         error.causes().stream()

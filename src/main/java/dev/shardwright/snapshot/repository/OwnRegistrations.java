@@ -7,7 +7,7 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kubernetes.Digest;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +71,11 @@ record OwnRegistrations(String uid, List<String> digests) {
     }
 
     /** Registers a repository, unless another client has registered one with this name in the meantime. */
-    Reply<Verdict<Done>> register(DataApi api, Registration registration) {
+    Reply<Outcome<Done>> register(DataApi api, Registration registration) {
         return api.repository(registration.name())
                 .then(found ->
                         found.filter(f -> !include(registration.name(), f)).isPresent()
-                                ? Reply.answer(new Verdict.Refused<>(new ErrorResponse(
+                                ? Reply.answer(new Outcome.Refused<>(new ErrorResponse(
                                         409,
                                         "repository_name_taken",
                                         "another client has registered a repository " + registration.name(),
@@ -85,11 +85,11 @@ record OwnRegistrations(String uid, List<String> digests) {
     }
 
     /** Removes the registration of a repository, if this resource has made it. The snapshots are kept. */
-    Reply<Verdict<Done>> remove(DataApi api, String name) {
+    Reply<Outcome<Done>> remove(DataApi api, String name) {
         return api.repository(name)
                 .then(found -> found.filter(f -> include(name, f)).isPresent()
                         ? api.deleteRepository(name)
-                        : Reply.answer(new Verdict.Granted<>(new Done())));
+                        : Reply.answer(new Outcome.Accepted<>(new Done())));
     }
 
     private static String digest(String uid, String registration) {

@@ -150,7 +150,7 @@ public record Registration(String name, String type, Map<String, String> setting
     }
 
     /** Whether an existing registration can be used or changed. */
-    enum Standing {
+    enum Usability {
         /** It has the required settings, or another client has registered the same storage location. */
         Usable,
         /** There is no registration, or an earlier one of this resource. */
@@ -159,7 +159,7 @@ public record Registration(String name, String type, Map<String, String> setting
         Taken;
 
         /** @param sent whether {@code wanted} was the last registration that this resource has sent */
-        static Standing of(Registration wanted, Optional<RepositoryInfo> found, OwnRegistrations own, boolean sent) {
+        static Usability of(Registration wanted, Optional<RepositoryInfo> found, OwnRegistrations own, boolean sent) {
             if (found.filter(f -> wanted.isOfOthers() || wanted.isShownAs(f, sent))
                     .isPresent()) {
                 return Usable;

@@ -17,14 +17,14 @@ import java.util.function.Consumer;
  */
 final class RepositoryRemoval implements Workflow<SnapshotRepositoryStatus> {
     private final WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run;
-    private final References references;
+    private final RepositoryReferences references;
     private final TargetCluster cluster;
     private final Consumer<String> leftBehind;
 
     /** @param leftBehind writes an event about a registration that remains */
     RepositoryRemoval(
             WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
-            References references,
+            RepositoryReferences references,
             TargetClusters clusters,
             Consumer<String> leftBehind) {
         this.run = run;

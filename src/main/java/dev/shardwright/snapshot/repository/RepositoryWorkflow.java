@@ -8,11 +8,11 @@ import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
-import dev.shardwright.snapshot.repository.Registration.Standing;
+import dev.shardwright.snapshot.repository.Registration.Usability;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -43,7 +43,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private static final int NEWEST = 50;
 
     private final WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run;
-    private final References references;
+    private final RepositoryReferences references;
     private final TargetCluster cluster;
     private final Memory memory;
     private final Registration wanted;
@@ -70,7 +70,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     RepositoryWorkflow(
             WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
-            References references,
+            RepositoryReferences references,
             TargetClusters clusters,
             Memory memory) {
         this.run = run;
@@ -87,7 +87,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             return;
         }
         try {
-            new Prerequisites(run.resource(), references).check();
+            new RepositoryPrerequisites(run.resource(), references).check();
             if (!isVerified()) {
                 boolean isNew = register();
                 if (isNew || memory.verification.isPresent() || verifiedFor().isEmpty()) {
@@ -147,7 +147,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      */
     private void checkOtherWriters() {
         Optional<String> uuid = references.clusterUuid(run.resource());
-        if (uuid.isEmpty() || !Prerequisites.mustBeOnlyWriter(run.resource())) {
+        if (uuid.isEmpty() || !RepositoryPrerequisites.mustBeOnlyWriter(run.resource())) {
             return;
         }
         send(
@@ -212,7 +212,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private boolean isUsable(Optional<RepositoryInfo> found) {
         String sent = memory.sent.isEmpty() ? run.resource().getStatus().registered() : memory.sent;
         OwnRegistrations own = OwnRegistrations.of(run.resource());
-        return switch (Standing.of(wanted, found, own, wanted.digest().equals(sent))) {
+        return switch (Usability.of(wanted, found, own, wanted.digest().equals(sent))) {
             case Usable -> true;
             case MayBeRegistered -> {
                 if (wanted.isOfOthers()) {
@@ -224,10 +224,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         };
     }
 
-    private <T> T require(Function<DataApi, Reply<Verdict<T>>> request) {
+    private <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
         return switch (cluster.ask(request)) {
-            case Verdict.Granted<T>(var value) -> value;
-            case Verdict.Refused<T>(var why) -> throw refused(Diagnosis.of(why));
+            case Outcome.Accepted<T>(var value) -> value;
+            case Outcome.Refused<T>(var why) -> throw refused(Diagnosis.of(why));
         };
     }
 

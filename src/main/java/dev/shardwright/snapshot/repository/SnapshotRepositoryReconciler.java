@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
 public final class SnapshotRepositoryReconciler
-        extends WorkflowReconciler<SnapshotRepository, SnapshotRepositoryStatus, KubernetesReferences>
+        extends WorkflowReconciler<SnapshotRepository, SnapshotRepositoryStatus, KubernetesRepositoryReferences>
         implements Cleaner<SnapshotRepository> {
     public SnapshotRepositoryReconciler(
             KubernetesClient client, InstantSource clock, ClusterDirectory directory, ConnectionPool connections) {
@@ -51,7 +51,7 @@ public final class SnapshotRepositoryReconciler
     @Override
     public List<EventSource<?, SnapshotRepository>> prepareEventSources(
             EventSourceContext<SnapshotRepository> context) {
-        references = new KubernetesReferences(client, clock, directory, context.getPrimaryCache(), signal::changed);
+        references = new KubernetesRepositoryReferences(client, clock, directory, context.getPrimaryCache(), signal::changed);
         directory.onChange(context.getPrimaryCache(), signal::changed);
         return List.of(signal);
     }

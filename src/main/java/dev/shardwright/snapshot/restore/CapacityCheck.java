@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.snapshot.verification.Counts;
@@ -49,11 +49,11 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
     }
 
     /** Checks whether the cluster has enough disk space and allows enough shards. Unknown values are not checked. */
-    void check(Optional<Room> there, List<Obstacle> obstacles) {
+    void check(Optional<ClusterCapacity> there, List<Obstacle> obstacles) {
         if (there.isEmpty()) {
             return;
         }
-        Room capacity = there.get();
+        ClusterCapacity capacity = there.get();
         bytes.filter(b -> b > capacity.bytesBelowLow())
                 .ifPresent(b -> obstacles.add(new Obstacle(
                         SnapshotReason.DiskTooSmall,

@@ -5,7 +5,7 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
@@ -234,7 +234,7 @@ final class PreflightCheck {
                 record.targetNames().stream().limit(FIRST).toList(),
                 weight.flatMap(CapacityCheck::shards).orElse(null),
                 weight.flatMap(CapacityCheck::bytes).orElse(null),
-                facts.capacity().map(Room::bytesBelowLow).orElse(null),
+                facts.capacity().map(ClusterCapacity::bytesBelowLow).orElse(null),
                 facts.snapshot().flatMap(SnapshotInfo::version).orElse(null),
                 facts.server().version(),
                 obstacles.stream().map(Obstacle::message).toList(),

@@ -19,14 +19,14 @@ import java.util.function.BiConsumer;
  */
 final class RestoreDeletion implements Workflow<RestoreStatus> {
     private final WorkflowRun<Restore, RestoreStatus> run;
-    private final References references;
+    private final RestoreReferences references;
     private final TargetClusters clusters;
     private final BiConsumer<Restore, String> leftBehind;
 
     /** @param leftBehind called with a message about changes that remain in the cluster */
     RestoreDeletion(
             WorkflowRun<Restore, RestoreStatus> run,
-            References references,
+            RestoreReferences references,
             TargetClusters clusters,
             BiConsumer<Restore, String> leftBehind) {
         this.run = run;

@@ -5,13 +5,13 @@ import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import java.util.EnumSet;
@@ -38,10 +38,10 @@ record RestoreFacts(
         List<IndexDetails> indices,
         List<DataStreamInfo> streams,
         List<AliasInfo> aliases,
-        Optional<Room> capacity,
+        Optional<ClusterCapacity> capacity,
         Optional<ClusterFeatures> features) {
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
-    private static final Set<Problem> HIDDEN = EnumSet.of(Problem.UNAUTHORIZED, Problem.FORBIDDEN, Problem.UNEXPECTED);
+    private static final Set<FailureKind> HIDDEN = EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.UNEXPECTED);
 
     static RestoreFacts of(TargetCluster cluster, Place place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
@@ -62,9 +62,9 @@ record RestoreFacts(
      */
     private static Optional<Long> bytes(DataApi api, Place place) {
         return api.progress(place.repository(), place.snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
-            case Verdict.Granted<Optional<SnapshotProgress>>(var progress) ->
+            case Outcome.Accepted<Optional<SnapshotProgress>>(var progress) ->
                 progress.map(p -> p.all().bytes());
-            case Verdict.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
+            case Outcome.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
         });
     }
 
@@ -75,7 +75,7 @@ record RestoreFacts(
     private static <T> Reply<Optional<T>> unlessHidden(Reply<T> reply, Place place) {
         return switch (reply) {
             case Reply.Failure<T>(var problem, var message) ->
-                HIDDEN.contains(problem) || (place.external() != null && problem == Problem.MALFORMED)
+                HIDDEN.contains(problem) || (place.external() != null && problem == FailureKind.MALFORMED)
                         ? Reply.answer(Optional.empty())
                         : Reply.failure(problem, message);
             case Reply.Answer<T>(var value) -> Reply.answer(Optional.of(value));

@@ -7,7 +7,7 @@ import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.ShardRecovery;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.workflow.FailedException;
@@ -43,10 +43,10 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 : new RestoreProgress(shards, allOf(cluster.ask(api -> api.recoveries(indices))));
     }
 
-    private static <T> T allOf(Verdict<T> outcome) {
+    private static <T> T allOf(Outcome<T> outcome) {
         return switch (outcome) {
-            case Verdict.Granted<T>(var value) -> value;
-            case Verdict.Refused<T>(var why) -> {
+            case Outcome.Accepted<T>(var value) -> value;
+            case Outcome.Refused<T>(var why) -> {
                 if (why.type().equals("index_not_found_exception")) {
                     throw new FailedException(
                             SnapshotReason.RestoreFailed, "an index was deleted during the restore: " + why.reason());

@@ -44,7 +44,7 @@ import org.jboss.logging.Logger;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.HOURS))
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
-public final class RestoreReconciler extends WorkflowReconciler<Restore, RestoreStatus, KubernetesReferences>
+public final class RestoreReconciler extends WorkflowReconciler<Restore, RestoreStatus, KubernetesRestoreReferences>
         implements Cleaner<Restore> {
     private static final Logger LOG = Logger.getLogger(RestoreReconciler.class);
 
@@ -57,7 +57,7 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
     public List<EventSource<?, Restore>> prepareEventSources(EventSourceContext<Restore> context) {
         InformerEventSource<SnapshotRepository, Restore> repositories = informer(SnapshotRepository.class, context);
         InformerEventSource<Snapshot, Restore> snapshots = informer(Snapshot.class, context);
-        references = new KubernetesReferences(client, directory, snapshots, repositories, signal::changed);
+        references = new KubernetesRestoreReferences(client, directory, snapshots, repositories, signal::changed);
         return List.of(signal, repositories, snapshots);
     }
 

@@ -76,7 +76,7 @@ record RestoreRecord(
     SettingsChange speedUp(Map<String, String> settings) {
         Map<String, RestoredIndex> wanted = new TreeMap<>();
         made.forEach((name, index) -> wanted.put(name, new RestoredIndex(index.is(), settings)));
-        return new SettingsChange(wanted, Map.of(), SettingsChange.Care.SkipBlocked);
+        return new SettingsChange(wanted, Map.of(), SettingsChange.Scope.SkipBlocked);
     }
 
     /** Whether no setting was changed and no index was closed. */
@@ -101,7 +101,7 @@ record RestoreRecord(
     SettingsChange undo() {
         Map<String, Identity> opening = new TreeMap<>();
         closing.forEach(name -> opening.put(name, inTheWay.get(name)));
-        return new SettingsChange(made == null ? Map.of() : made, opening, SettingsChange.Care.All);
+        return new SettingsChange(made == null ? Map.of() : made, opening, SettingsChange.Scope.All);
     }
 
     /**

@@ -14,7 +14,7 @@ import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
-import dev.shardwright.snapshot.reconcile.Pace;
+import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -124,9 +124,9 @@ final class RestoreReport {
         ShardProgress shards = copying.shardProgress();
         int percent = Math.max(
                 Optional.ofNullable(before.percent()).orElse(0),
-                Pace.percent(shards, copying.byteProgress().orElse(null)));
+                Progress.percent(shards, copying.byteProgress().orElse(null)));
         String left = Timestamps.parse(before.startedAt())
-                .flatMap(start -> Pace.timeLeft(Duration.between(start, now), percent))
+                .flatMap(start -> Progress.timeLeft(Duration.between(start, now), percent))
                 .orElse(null);
         RestoreStatusBuilder progress = at(Step.Restoring)
                 .waitingFor(copying.allocationProblem().orElse(null))
@@ -172,7 +172,7 @@ final class RestoreReport {
      */
     RestoreStatus ended(RestoreRecord record, Optional<Counts> expected) {
         String duration = Timestamps.parse(before.startedAt())
-                .map(start -> Pace.format(Duration.between(start, now)))
+                .map(start -> Progress.format(Duration.between(start, now)))
                 .orElse(null);
         RestoreStatusBuilder ended = end().duration(duration);
         if (failed().isPresent()) {

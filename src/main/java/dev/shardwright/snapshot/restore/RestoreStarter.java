@@ -7,7 +7,7 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
@@ -97,8 +97,8 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
      * Sends the request to start the restore. Elasticsearch refuses to restore into an open index, so a second request
      * cannot start a second restore. It would restore into any closed index, so the indices are checked again before.
      */
-    private Reply<Verdict<Done>> request(DataApi api) {
-        return Verdict.then(api.indices(List.of()), all -> {
+    private Reply<Outcome<Done>> request(DataApi api) {
+        return Outcome.then(api.indices(List.of()), all -> {
             all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
                 throw new WaitingException(
                         SnapshotReason.Refused,
@@ -115,8 +115,8 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
     }
 
     /** @param aliases what to do if the request was refused because of an alias */
-    private static void requireAccepted(Verdict<Done> outcome, String failure, String aliases) {
-        if (outcome instanceof Verdict.Refused<Done>(var why)) {
+    private static void requireAccepted(Outcome<Done> outcome, String failure, String aliases) {
+        if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (TEMPORARY.contains(why.type())) {
                 throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
             }

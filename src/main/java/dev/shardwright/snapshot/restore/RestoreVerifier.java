@@ -5,7 +5,7 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.verification.CountIndex;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 /** Counts the restored documents and compares them with the expected numbers. */
 record RestoreVerifier(
         WorkflowRun<Restore, RestoreStatus> run,
-        References references,
+        RestoreReferences references,
         TargetClusters clusters,
         TargetCluster cluster,
         RestoreRecord record) {
@@ -75,8 +75,8 @@ record RestoreVerifier(
     }
 
     /** Reads the documents that the Snapshot has recorded. */
-    private Map<String, Verdict<Documents>> documents(Counts remembered) {
-        Map<String, Verdict<Documents>> documents = new TreeMap<>();
+    private Map<String, Outcome<Documents>> documents(Counts remembered) {
+        Map<String, Outcome<Documents>> documents = new TreeMap<>();
         SampleComparison.keys(record.targets(), remembered)
                 .forEach((index, keys) ->
                         documents.put(index, run.retry(() -> cluster.ask(api -> api.documents(index, keys)))));

@@ -10,7 +10,7 @@ import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
-import dev.shardwright.snapshot.reconcile.Pace;
+import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.verification.Counts;
@@ -34,13 +34,13 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final WorkflowRun<Restore, RestoreStatus> run;
-    private final References references;
+    private final RestoreReferences references;
     private final TargetClusters clusters;
     private final OwnObjects objects;
 
     RestoreWorkflow(
             WorkflowRun<Restore, RestoreStatus> run,
-            References references,
+            RestoreReferences references,
             TargetClusters clusters,
             OwnObjects objects) {
         this.run = run;
@@ -81,7 +81,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     /** Checks whether the restore can be done, and records what it will do. */
     private void check() {
         try {
-            Place place = chosen(new Prerequisites(run.resource(), references).place());
+            Place place = chosen(new RestorePrerequisites(run.resource(), references).place());
             if (status().step() != Step.Checking) {
                 run.write(report(place).checking());
             }
@@ -149,7 +149,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreProgress progress = progress(record);
         while (!progress.isDone()) {
             run.progress(report(record).copying(progress));
-            run.sleep(Pace.pollInterval(status().startedAt(), run.now()));
+            run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
             progress = progress(record);
         }
         run.write(report(record).verifying(progress));

@@ -4,7 +4,7 @@ import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -45,7 +45,7 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
      * @param expected the expected counts, by name in the snapshot
      * @param found the documents, by new name
      */
-    static SampleComparison of(Map<String, String> targets, Counts expected, Map<String, Verdict<Documents>> found) {
+    static SampleComparison of(Map<String, String> targets, Counts expected, Map<String, Outcome<Documents>> found) {
         int compared = 0;
         List<Mismatch> differ = new ArrayList<>();
         List<Mismatch> unknown = new ArrayList<>();
@@ -60,8 +60,8 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
             } else if (!should.samples().isEmpty()) {
                 switch (found.get(index)) {
                     case null -> unknown.add(unknown(index, "its sample documents were not read"));
-                    case Verdict.Refused<Documents>(var why) -> unknown.add(unknown(index, ErrorText.of(why)));
-                    case Verdict.Granted<Documents>(var documents) -> {
+                    case Outcome.Refused<Documents>(var why) -> unknown.add(unknown(index, ErrorText.of(why)));
+                    case Outcome.Accepted<Documents>(var documents) -> {
                         Map<DocumentKey, Document> there = new HashMap<>();
                         documents.found().forEach(d -> there.put(d.key(), d));
                         for (Sample sample : should.samples()) {

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
@@ -22,13 +22,13 @@ import java.util.TreeMap;
  * @param opening the indices to open, by name
  * @param scope how to handle indices with a block
  */
-record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> opening, Care scope) {
+record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> opening, Scope scope) {
     private static final List<String> BLOCKS =
             List.of("index.blocks.read_only", "index.blocks.read_only_allow_delete", "index.blocks.metadata");
     private static final String MISSING = "index_not_found_exception";
 
     /** The settings of an index with a block cannot be changed. */
-    enum Care {
+    enum Scope {
         /** Skip these indices. */
         SkipBlocked,
         /** Include these indices. */
@@ -71,7 +71,7 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
     private Map<String, Optional<String>> changes(IndexDetails index) {
         RestoredIndex made = wanted.get(index.name());
         boolean isRestored = made != null && made.is().isOf(index);
-        if (!isRestored || (scope == Care.SkipBlocked && isBlocked(index))) {
+        if (!isRestored || (scope == Scope.SkipBlocked && isBlocked(index))) {
             return Map.of();
         }
         Map<String, Optional<String>> changes = new TreeMap<>();
@@ -87,8 +87,8 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
         return BLOCKS.stream().anyMatch(b -> "true".equals(index.settings().get(b)));
     }
 
-    private static Optional<ErrorResponse> refusal(Verdict<Done> outcome) {
-        return outcome instanceof Verdict.Refused<Done>(var why) && !why.type().equals(MISSING)
+    private static Optional<ErrorResponse> refusal(Outcome<Done> outcome) {
+        return outcome instanceof Outcome.Refused<Done>(var why) && !why.type().equals(MISSING)
                 ? Optional.of(why)
                 : Optional.empty();
     }

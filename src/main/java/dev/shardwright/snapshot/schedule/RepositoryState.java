@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.snapshot.repository.Readiness;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import java.util.Optional;
 
 /**
@@ -28,7 +28,7 @@ record RepositoryState(boolean isReady, SnapshotReason reason, String message) {
         if (repository.getSpec().readOnly()) {
             return not(SnapshotReason.RepositoryReadOnly, name, " is read-only: use one that is not read-only");
         }
-        return Readiness.blocker(repository)
+        return RepositoryReadiness.blocker(repository)
                 .map(why -> new RepositoryState(false, SnapshotReason.RepositoryNotReady, why))
                 .orElse(READY);
     }

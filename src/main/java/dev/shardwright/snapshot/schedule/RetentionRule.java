@@ -48,7 +48,7 @@ final class RetentionRule {
         return view.runs().stream()
                 .filter(run -> run.expiring().isPresent() && !isKept(view, run))
                 .filter(run ->
-                        run.outcome() != Run.Verdict.GOOD || view.newestGood().isPresent())
+                        run.outcome() != Run.Result.GOOD || view.newestGood().isPresent())
                 .findFirst()
                 .map(run -> deletion(view, run, run.expiring().orElseThrow()));
     }
@@ -96,7 +96,7 @@ final class RetentionRule {
     private List<Change> bad() {
         Optional<Instant> newestGood = view.newestGood().map(Run::due);
         Optional<Run> lastResort = past.stream()
-                .filter(run -> run.isBad() && run.outcome() == Run.Verdict.PARTIAL)
+                .filter(run -> run.isBad() && run.outcome() == Run.Result.PARTIAL)
                 .findFirst()
                 .filter(run -> newestGood.filter(run.due()::isBefore).isEmpty());
         List<Change> deletions = new ArrayList<>();

@@ -33,7 +33,7 @@ record Run(Snapshot snapshot, Instant due) {
      */
     static final String EXPIRED = "Expired";
 
-    enum Verdict {
+    enum Result {
         /** All shards are in the snapshot, and the documents were counted. */
         GOOD,
         /** Some shards are missing. */
@@ -80,14 +80,14 @@ record Run(Snapshot snapshot, Instant due) {
         return status().flatMap(s -> Timestamps.parse(s.finishedAt()));
     }
 
-    Verdict outcome() {
+    Result outcome() {
         if (endedAt().isEmpty() || !isReadable()) {
-            return Verdict.UNKNOWN;
+            return Result.UNKNOWN;
         }
         return switch (succeeded().map(Condition::getStatus).orElse("Unknown")) {
-            case "True" -> Verdict.GOOD;
-            case "False" -> SnapshotReason.Partial.isOf(succeeded().get()) ? Verdict.PARTIAL : Verdict.FAILED;
-            default -> Verdict.UNKNOWN;
+            case "True" -> Result.GOOD;
+            case "False" -> SnapshotReason.Partial.isOf(succeeded().get()) ? Result.PARTIAL : Result.FAILED;
+            default -> Result.UNKNOWN;
         };
     }
 
@@ -98,12 +98,12 @@ record Run(Snapshot snapshot, Instant due) {
 
     /** Whether it was successful and is kept. */
     boolean isGood() {
-        return outcome() == Verdict.GOOD && isKept();
+        return outcome() == Result.GOOD && isKept();
     }
 
     /** Whether it was not successful and is kept. */
     boolean isBad() {
-        return (outcome() == Verdict.PARTIAL || outcome() == Verdict.FAILED) && isKept();
+        return (outcome() == Result.PARTIAL || outcome() == Result.FAILED) && isKept();
     }
 
     private boolean isKept() {

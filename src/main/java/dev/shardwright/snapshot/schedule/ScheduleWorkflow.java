@@ -122,7 +122,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
                         name,
                         expired.snapshot().getMetadata().getUid())
                 .delete(deletion.newest());
-        if (result == ExpiredSnapshot.Result.TakenForAnother && expired.outcome() != Run.Verdict.FAILED) {
+        if (result == ExpiredSnapshot.Result.TakenForAnother && expired.outcome() != Run.Result.FAILED) {
             objects.expire(
                     expired.snapshot(),
                     SnapshotReason.TakenForAnother,

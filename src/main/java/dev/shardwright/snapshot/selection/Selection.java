@@ -5,7 +5,7 @@ import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ServerIdentity;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,13 +27,13 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
     private static final Pattern WITHOUT_FEATURES = Pattern.compile("7\\.([0-9]|1[01])\\..*");
 
     /** Asks a cluster. */
-    public static Reply<Verdict<Selection>> on(DataApi api, Expressions wanted) {
-        return Verdict.then(
+    public static Reply<Outcome<Selection>> on(DataApi api, Expressions wanted) {
+        return Outcome.then(
                 api.indices(List.of()),
-                indices -> Verdict.then(
-                        Verdict.accepted(api.dataStreams()),
-                        streams -> Verdict.map(
-                                Verdict.accepted(hasFeatures(api, indices)),
+                indices -> Outcome.then(
+                        Outcome.accepted(api.dataStreams()),
+                        streams -> Outcome.map(
+                                Outcome.accepted(hasFeatures(api, indices)),
                                 features -> of(wanted, indices, streams, features))));
     }
 

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.verification;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import java.util.List;
 import java.util.Optional;
@@ -43,24 +43,24 @@ public record CountIndex(String name, int shards, Moment moment) {
     }
 
     private static Counted count(long documents, IndexOperations operations) {
-        return new Counted.Of(new Tally(operations.uuid(), documents, operations.operations()));
+        return new Counted.Of(new DocumentCount(operations.uuid(), documents, operations.operations()));
     }
 
-    private Reply<Verdict<Optional<IndexOperations>>> operations(DataApi api) {
-        return Verdict.map(api.operations(List.of(name)), all -> Optional.ofNullable(all.get(name)));
+    private Reply<Outcome<Optional<IndexOperations>>> operations(DataApi api) {
+        return Outcome.map(api.operations(List.of(name)), all -> Optional.ofNullable(all.get(name)));
     }
 
-    private Reply<Verdict<Long>> refreshedCount(DataApi api) {
-        return Verdict.then(api.refresh(name), done -> api.count(name));
+    private Reply<Outcome<Long>> refreshedCount(DataApi api) {
+        return Outcome.then(api.refresh(name), done -> api.count(name));
     }
 
     /** If the cluster refuses the request, the index cannot be counted. */
-    private static <A> Reply<Counted> with(Reply<Verdict<A>> reply, Function<A, Reply<Counted>> then) {
+    private static <A> Reply<Counted> with(Reply<Outcome<A>> reply, Function<A, Reply<Counted>> then) {
         return switch (reply) {
-            case Reply.Failure<Verdict<A>>(var problem, var message) -> Reply.failure(problem, message);
-            case Reply.Answer<Verdict<A>>(Verdict.Refused<A>(var why)) ->
+            case Reply.Failure<Outcome<A>>(var problem, var message) -> Reply.failure(problem, message);
+            case Reply.Answer<Outcome<A>>(Outcome.Refused<A>(var why)) ->
                 Reply.answer(why.type().equals(CLOSED) ? Counted.CLOSED : new Counted.Not(ErrorText.of(why)));
-            case Reply.Answer<Verdict<A>>(Verdict.Granted<A>(var value)) -> then.apply(value);
+            case Reply.Answer<Outcome<A>>(Outcome.Accepted<A>(var value)) -> then.apply(value);
         };
     }
 }

@@ -5,7 +5,7 @@ public sealed interface Counted {
     /** A closed index cannot be counted. */
     Counted CLOSED = new Not("it is closed");
 
-    record Of(Tally count) implements Counted {}
+    record Of(DocumentCount count) implements Counted {}
 
     /**
      * The documents could not be counted.

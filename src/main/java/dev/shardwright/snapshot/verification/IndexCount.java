@@ -46,7 +46,7 @@ public record IndexCount(
         this(uuid, shards, before, operations, lowest, highest, uncounted, samples, null);
     }
 
-    public static IndexCount before(int shards, Tally count) {
+    public static IndexCount before(int shards, DocumentCount count) {
         return new IndexCount(count.uuid(), shards, count.documents(), count.operations(), null, null, null, null);
     }
 
@@ -61,7 +61,7 @@ public record IndexCount(
     }
 
     /** The exact count of an index without writes. */
-    public static IndexCount exactly(Tally count) {
+    public static IndexCount exactly(DocumentCount count) {
         return new IndexCount(
                 count.uuid(),
                 null,
@@ -104,7 +104,7 @@ public record IndexCount(
      * (all - w)} documents. So twice the number is at least the sum of both. The highest number is calculated in the
      * same way.
      */
-    public IndexCount after(Tally count) {
+    public IndexCount after(DocumentCount count) {
         if (uncounted != null) {
             return this;
         }

@@ -5,7 +5,7 @@ import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,8 +43,8 @@ public record Sample(String id, String routing, long seqNo, long term, String ha
         return api.sample(index, size)
                 .then(outcome -> Reply.answer(
                         switch (outcome) {
-                            case Verdict.Refused<List<Document>> refused -> Optional.empty();
-                            case Verdict.Granted<List<Document>>(var documents) ->
+                            case Outcome.Refused<List<Document>> refused -> Optional.empty();
+                            case Outcome.Accepted<List<Document>>(var documents) ->
                                 Optional.of(documents.stream()
                                         .filter(d -> length(d.key()) <= LONGEST_KEY)
                                         .map(Sample::of)

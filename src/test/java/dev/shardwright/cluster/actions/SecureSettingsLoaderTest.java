@@ -7,7 +7,7 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -97,7 +97,7 @@ class SecureSettingsLoaderTest {
 
     @Test
     void nodeThatDoesNotReadItIsNotMarked() {
-        answer = new Reply.Failure<>(Problem.MALFORMED, "the node could not read its keystore again");
+        answer = new Reply.Failure<>(FailureKind.MALFORMED, "the node could not read its keystore again");
         load("7");
         assertThat(done).hasSize(2);
         assertThat(applied).isEmpty();

@@ -80,7 +80,7 @@ class AutoscaledSizesTest {
     @Test
     void recordedVolumesGrow() {
         Scaled scaled = Scaled.three().recorded("data", 3, "2Gi").with("maxStorage: 9Gi");
-        assertThat(scaled.plan().actions()).hasSize(3).allSatisfy(e -> assertThat(((KubernetesAction.ShapeClaim) e)
+        assertThat(scaled.plan().actions()).hasSize(3).allSatisfy(e -> assertThat(((KubernetesAction.UpdateClaim) e)
                         .desired()
                         .getSpec()
                         .getResources()

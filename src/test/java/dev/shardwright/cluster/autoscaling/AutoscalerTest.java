@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -275,7 +275,7 @@ class AutoscalerTest {
                 Arguments.of(
                         "less than nothing free", (Consumer<Scaled>) s -> s.says(a -> a.disk("es-data-1", 5, -1))));
         // Half a minute of failures: no blip any more.
-        Stream<Arguments> failures = Stream.of(Problem.values())
+        Stream<Arguments> failures = Stream.of(FailureKind.values())
                 .map(p -> Arguments.of(p.name(), (Consumer<Scaled>) s -> s.scene(x -> x.facts(Fixtures.trouble(p)))));
         return Stream.concat(disks, failures);
     }
@@ -300,7 +300,7 @@ class AutoscalerTest {
                 Arguments.of(
                         "heard half a minute ago", (Consumer<Scaled>) s -> s.says(a -> a.age(Duration.ofSeconds(30)))),
                 Arguments.of("no master", (Consumer<Scaled>) s -> s.says(a -> a.master(null))),
-                Arguments.of("one failed poll", (Consumer<Scaled>) s -> s.scene(x -> x.failing(Problem.TIMED_OUT))));
+                Arguments.of("one failed poll", (Consumer<Scaled>) s -> s.scene(x -> x.failing(FailureKind.TIMED_OUT))));
     }
 
     @ParameterizedTest(name = "{0}: {2}")

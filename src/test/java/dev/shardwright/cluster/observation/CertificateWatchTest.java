@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.Endpoint;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -69,8 +69,8 @@ class CertificateWatchTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void failureIsNoProofAndWhatWasToldLongAgoIsNoneEither(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void failureIsNoProofAndWhatWasToldLongAgoIsNoneEither(FailureKind problem) {
         settled("a");
         answers.put("10.0.0.1", Reply.failure(problem, "no"));
         pass(CertificateWatch.INTERVAL);

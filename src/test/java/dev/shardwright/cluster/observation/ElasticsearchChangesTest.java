@@ -3,8 +3,8 @@ package dev.shardwright.cluster.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepTrouble;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
@@ -12,7 +12,7 @@ import dev.shardwright.elasticsearch.ElasticsearchStep.ClearVotingExclusions;
 import dev.shardwright.elasticsearch.ElasticsearchStep.Drain;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ExcludeFromVoting;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ForgetShutdown;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -48,21 +48,21 @@ class ElasticsearchChangesTest {
 
     @Test
     void readsDetailsOnlyWhileSomethingChangesAndSettingsBeforeShards() {
-        settle(Interest.ACTIVE);
+        settle(PollMode.ACTIVE);
         assertThat(details()).isEmpty();
-        watch(Interest.CHANGING);
+        watch(PollMode.CHANGING);
         time.pass(Duration.ZERO);
         assertThat(fake.names())
                 .containsExactly("health", "settings", "state", "indices", "disks", "sizes", "shutdowns");
         assertThat(details()).isPresent();
-        watch(Interest.ACTIVE);
+        watch(PollMode.ACTIVE);
         time.pass(SECOND);
         assertThat(details()).isEmpty();
     }
 
     @Test
     void putsTheDetailsTogether() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         Details details = details().orElseThrow();
         assertThat(details.at()).isEqualTo(time.instant());
         assertThat(details.shards()).singleElement().satisfies(shard -> {
@@ -77,7 +77,7 @@ class ElasticsearchChangesTest {
     @Test
     void aSizeIsKnownOnlyOfTheCopyThatToldIt() {
         fake.shardsOn = Set.of("d-1");
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         assertThat(details().orElseThrow().shards())
                 .extracting(ShardCopy::bytes)
                 .containsExactly(Optional.empty());
@@ -86,7 +86,7 @@ class ElasticsearchChangesTest {
     @Test
     void anIndexThatIsNotToldIsNotGuessed() {
         fake.indices = List.of();
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         assertThat(details().orElseThrow().indices()).isEmpty();
         assertThat(details().orElseThrow().shards())
                 .extracting(ShardCopy::index)
@@ -95,7 +95,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void sizesAreNoNewsAndShardsThatMovedAre() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         fake.shardSize = Optional.of(78L);
         time.pass(SECOND);
         assertThat(news).isEmpty();
@@ -107,8 +107,8 @@ class ElasticsearchChangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"health", "settings", "state", "indices", "disks", "sizes", "shutdowns"})
     void withoutAnyOnePartThereAreNoFacts(String part) {
-        settle(Interest.CHANGING);
-        fake.failures.put(part, Problem.TIMED_OUT);
+        settle(PollMode.CHANGING);
+        fake.failures.put(part, FailureKind.TIMED_OUT);
         time.pass(SECOND);
         assertThat(facts().fresh(time.instant(), Duration.ofMinutes(1))).isEmpty();
         fake.failures.clear();
@@ -119,7 +119,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void stepsAreTakenAtOnceAndEverythingIsReadAfterwards() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(DRAIN);
         assertThat(fake.names()).as("the caller does not wait").isEmpty();
         time.pass(Duration.ZERO);
@@ -129,11 +129,11 @@ class ElasticsearchChangesTest {
 
     @Test
     void detailsAreUnknownFromTheRequestUntilTheyAreReadAgain() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(DRAIN);
         assertThat(details()).isEmpty();
         assertThat(facts().known()).as("the rest stays").isPresent();
-        fake.failures.put("disks", Problem.BUSY);
+        fake.failures.put("disks", FailureKind.BUSY);
         time.pass(Duration.ZERO);
         assertThat(details()).as("the poll after the steps failed").isEmpty();
         fake.failures.clear();
@@ -143,7 +143,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void aPollThatBeganBeforeTheStepsDoesNotBringDetailsBack() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         List<Boolean> unknown = new ArrayList<>();
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("state") && !fake.names().contains("drain")) {
@@ -161,7 +161,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void factsThatMeanTheSameAreNewsAfterSteps() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(List.of(new ForgetShutdown("id")));
         time.pass(Duration.ZERO);
         assertThat(news).hasSize(1);
@@ -171,8 +171,8 @@ class ElasticsearchChangesTest {
 
     @Test
     void theWaitForFactsEndsWithAGoodPollOnly() {
-        settle(Interest.ACTIVE);
-        fake.failures.put("view", Problem.BUSY);
+        settle(PollMode.ACTIVE);
+        fake.failures.put("view", FailureKind.BUSY);
         time.pass(SECOND);
         news.clear();
         request(List.of(new ForgetShutdown("id")));
@@ -185,7 +185,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void nothingIsClearedOverAnExclusionThatCameMeanwhile() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         VotingExclusion ours = new VotingExclusion("id-m-1", "m-1");
         VotingExclusion theirs = new VotingExclusion("id-x", "x");
         fake.exclusions = List.of(ours, theirs);
@@ -204,8 +204,8 @@ class ElasticsearchChangesTest {
 
     @Test
     void nothingIsClearedWhenTheExclusionsCannotBeRead() {
-        settle(Interest.CHANGING);
-        fake.failures.put("view", Problem.TIMED_OUT);
+        settle(PollMode.CHANGING);
+        fake.failures.put("view", FailureKind.TIMED_OUT);
         request(List.of(new ClearVotingExclusions(Set.of(), List.of())));
         time.pass(Duration.ZERO);
         assertThat(fake.count("clear")).isZero();
@@ -213,12 +213,12 @@ class ElasticsearchChangesTest {
 
     @Test
     void aStepThatFailsEndsTheRequestAndIsToldUntilOneSucceeds() {
-        settle(Interest.CHANGING);
-        fake.failures.put("exclude", Problem.FORBIDDEN);
+        settle(PollMode.CHANGING);
+        fake.failures.put("exclude", FailureKind.FORBIDDEN);
         request(List.of(new ExcludeFromVoting("m-0"), new Drain(Set.of())));
         time.pass(Duration.ZERO);
         assertThat(fake.count("drain")).isZero();
-        StepTrouble trouble = facts().stepFailure().orElseThrow();
+        StepFailure trouble = facts().stepFailure().orElseThrow();
         assertThat(trouble.message()).isEqualTo("Excluding from voting: m-0 failed: exclude was refused.");
         assertThat(trouble.at()).isEqualTo(time.instant());
         assertThat(details()).as("the facts are read all the same").isPresent();
@@ -233,8 +233,8 @@ class ElasticsearchChangesTest {
 
     @Test
     void stepsThatFailAgainAndAgainAreNoStorm() {
-        settle(Interest.CHANGING);
-        fake.failures.put("drain", Problem.FORBIDDEN);
+        settle(PollMode.CHANGING);
+        fake.failures.put("drain", FailureKind.FORBIDDEN);
         request(DRAIN);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
@@ -246,9 +246,9 @@ class ElasticsearchChangesTest {
     /** Nothing can be done where no node runs, and that is told as ever; nobody is asked for long. */
     @Test
     void stepsWhereNoNodeRunsAreTriedAndFail() {
-        fake.failure = Optional.of(Problem.NO_ENDPOINT);
-        fake.failures.put("drain", Problem.NO_ENDPOINT);
-        settle(Interest.CHANGING);
+        fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
+        fake.failures.put("drain", FailureKind.NO_ENDPOINT);
+        settle(PollMode.CHANGING);
         news.clear();
         time.pass(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
@@ -269,7 +269,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void aBugInAStepIsAStepThatFailed() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("drain")) {
                 throw new IllegalStateException("bug");
@@ -283,7 +283,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void aNewRequestReplacesOneThatHasNotBegun() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(List.of(new ForgetShutdown("id")));
         request(DRAIN);
         time.pass(Duration.ZERO);
@@ -293,7 +293,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void stepsThatHadToWaitTooLongAreDroppedAndFactsComeBack() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("disks") && fake.count("disks") == 1) {
                 request(DRAIN);
@@ -309,7 +309,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void afterStepsAQuietClusterIsReadInFull() {
-        settle(Interest.STEADY);
+        settle(PollMode.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
         time.pass(Duration.ZERO);
         assertThat(fake.names()).containsExactly("exclude", "health", "view");
@@ -317,7 +317,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void furtherStepsOnAQuietClusterNeedNotWaitForItsNextPoll() {
-        settle(Interest.STEADY);
+        settle(PollMode.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
         time.pass(Duration.ZERO);
         request(DRAIN);
@@ -331,7 +331,7 @@ class ElasticsearchChangesTest {
     void nothingIsDoneToAClusterThatIsNotWatched() {
         request(DRAIN);
         time.pass(SECOND);
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(DRAIN);
         monitor.forget(ES);
         time.pass(SECOND);
@@ -347,7 +347,7 @@ class ElasticsearchChangesTest {
                 time.pass(SECOND.multipliedBy(12));
             }
         });
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         Instant end = time.instant().plus(Duration.ofMinutes(4));
         while (time.instant().isBefore(end)) {
             time.pass(SECOND);
@@ -360,14 +360,14 @@ class ElasticsearchChangesTest {
     }
 
     /** Watches until the first poll is done, and counts from there. */
-    private void settle(Interest interest) {
+    private void settle(PollMode interest) {
         watch(interest);
         time.pass(Duration.ZERO);
         fake.requests.clear();
         news.clear();
     }
 
-    private void watch(Interest interest) {
+    private void watch(PollMode interest) {
         monitor.watch(ES, TARGET, interest);
     }
 

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.Endpoint;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -45,14 +45,14 @@ class ElasticsearchMonitorTest {
     @Test
     void knowsNothingBeforeItAsked() {
         assertThat(monitor.facts(ES)).isEqualTo(ElasticsearchFacts.NONE);
-        monitor.watch(ES, TARGET, Interest.STEADY);
+        monitor.watch(ES, TARGET, PollMode.STEADY);
         assertThat(monitor.facts(ES)).isEqualTo(ElasticsearchFacts.NONE);
         assertThat(fake.requests).as("watch itself asks nothing").isEmpty();
     }
 
     @Test
     void putsTheFactsTogether() {
-        monitor.watch(ES, TARGET, Interest.ACTIVE);
+        monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.pass(Duration.ZERO);
         Known known = fresh(Duration.ofSeconds(1)).orElseThrow();
         assertThat(known.clusterName()).isEqualTo("es");
@@ -92,7 +92,7 @@ class ElasticsearchMonitorTest {
         double[] next = {0};
         monitor = monitor(() -> (next[0] += 0.1) % 1);
         for (int i = 0; i < 9; i++) {
-            monitor.watch(new ResourceID("es" + i, "ns"), TARGET, Interest.STEADY);
+            monitor.watch(new ResourceID("es" + i, "ns"), TARGET, PollMode.STEADY);
         }
         assertThat(time.due()).hasSize(9).doesNotHaveDuplicates();
     }
@@ -101,7 +101,7 @@ class ElasticsearchMonitorTest {
     void watchingAgainAndAgainCostsNothing() {
         settle();
         for (int i = 0; i < 600; i++) {
-            monitor.watch(ES, TARGET, Interest.STEADY);
+            monitor.watch(ES, TARGET, PollMode.STEADY);
             time.pass(Duration.ofMillis(100));
         }
         assertThat(fake.requests).hasSize(6);
@@ -110,7 +110,7 @@ class ElasticsearchMonitorTest {
 
     @Test
     void activeAsksEverySecond() {
-        monitor.watch(ES, TARGET, Interest.ACTIVE);
+        monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.pass(Duration.ZERO);
         fake.requests.clear();
         time.pass(Duration.ofSeconds(10));
@@ -123,10 +123,10 @@ class ElasticsearchMonitorTest {
     @Test
     void moreInterestPollsAtOnceAndLessGoesBackToTheBudget() {
         settle();
-        monitor.watch(ES, TARGET, Interest.ACTIVE);
+        monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.pass(Duration.ZERO);
         assertThat(fake.names()).containsExactly("health", "view");
-        monitor.watch(ES, TARGET, Interest.STEADY);
+        monitor.watch(ES, TARGET, PollMode.STEADY);
         time.pass(Duration.ofSeconds(1));
         fake.requests.clear();
         time.pass(Duration.ofMinutes(1));
@@ -171,17 +171,17 @@ class ElasticsearchMonitorTest {
     void troubleEndsFreshnessAtOnceAndKeepsWhatWasKnown() {
         settle();
         Instant before = time.instant();
-        fake.failure = Optional.of(Problem.TIMED_OUT);
+        fake.failure = Optional.of(FailureKind.TIMED_OUT);
         time.pass(Duration.ofSeconds(10));
         assertThat(fresh(STEADY_AGE)).isEmpty();
         ElasticsearchFacts facts = monitor.facts(ES);
         assertThat(facts.known()).isPresent();
         assertThat(facts.pollFailure().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
 
-        fake.failure = Optional.of(Problem.UNREACHABLE);
+        fake.failure = Optional.of(FailureKind.UNREACHABLE);
         time.pass(Duration.ofSeconds(20));
         facts = monitor.facts(ES);
-        assertThat(facts.pollFailure().orElseThrow().problem()).isEqualTo(Problem.UNREACHABLE);
+        assertThat(facts.pollFailure().orElseThrow().problem()).isEqualTo(FailureKind.UNREACHABLE);
         assertThat(facts.pollFailure().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
         assertThat(facts.pollFailure().orElseThrow().at()).isEqualTo(before.plusSeconds(30));
         assertThat(fake.requests).as("one try each ten seconds").hasSize(3);
@@ -200,7 +200,7 @@ class ElasticsearchMonitorTest {
         assertThat(monitor.statistics(new ResourceID("es", "ns")).asOptional()).isPresent();
         assertThat(fake.targets).as("the connection of the polls").containsExactly(TARGET);
 
-        fake.failure = Optional.of(Problem.TIMED_OUT);
+        fake.failure = Optional.of(FailureKind.TIMED_OUT);
         time.pass(Duration.ofSeconds(10));
         fake.requests.clear();
         assertThat(monitor.statistics(new ResourceID("es", "ns")).asOptional()).isEmpty();
@@ -209,10 +209,10 @@ class ElasticsearchMonitorTest {
 
     @Test
     void aNewAddressIsTriedAtOnceInTrouble() {
-        fake.failure = Optional.of(Problem.NO_ENDPOINT);
+        fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
         settle();
         fake.failure = Optional.empty();
-        monitor.watch(ES, target("10.0.0.2"), Interest.STEADY);
+        monitor.watch(ES, target("10.0.0.2"), PollMode.STEADY);
         time.pass(Duration.ZERO);
         assertThat(fresh(Duration.ofSeconds(1))).isPresent();
         assertThat(fake.targets).containsExactly(TARGET, target("10.0.0.2"));
@@ -220,19 +220,19 @@ class ElasticsearchMonitorTest {
 
     @Test
     void nobodyIsAskedAgainAndAgainWhereNoNodeRuns() {
-        fake.failure = Optional.of(Problem.NO_ENDPOINT);
-        monitor.watch(ES, NOBODY, Interest.ACTIVE);
+        fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
+        monitor.watch(ES, NOBODY, PollMode.ACTIVE);
         time.pass(Duration.ZERO);
-        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(Problem.NO_ENDPOINT);
+        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(FailureKind.NO_ENDPOINT);
         assertThat(news).containsExactly(ES);
         fake.requests.clear();
         time.pass(Duration.ofMinutes(5));
-        monitor.watch(ES, NOBODY, Interest.ACTIVE);
+        monitor.watch(ES, NOBODY, PollMode.ACTIVE);
         time.pass(Duration.ofMinutes(5));
         assertThat(fake.requests).isEmpty();
 
         fake.failure = Optional.empty();
-        monitor.watch(ES, TARGET, Interest.ACTIVE);
+        monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.pass(Duration.ZERO);
         assertThat(fresh(Duration.ofSeconds(1))).as("asked at once").isPresent();
         fake.requests.clear();
@@ -243,10 +243,10 @@ class ElasticsearchMonitorTest {
     /** The last node has gone: what was known counts no more before that is found out, and is asked for as ever. */
     @Test
     void clusterWhoseNodesGoIsAskedOnceMore() {
-        monitor.watch(ES, TARGET, Interest.ACTIVE);
+        monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.pass(Duration.ZERO);
-        monitor.watch(ES, NOBODY, Interest.ACTIVE);
-        fake.failure = Optional.of(Problem.NO_ENDPOINT);
+        monitor.watch(ES, NOBODY, PollMode.ACTIVE);
+        fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
         time.pass(Duration.ofSeconds(1));
         assertThat(fresh(STEADY_AGE)).isEmpty();
         assertThat(news).hasSize(2);
@@ -258,8 +258,8 @@ class ElasticsearchMonitorTest {
     /** A node that cannot be reached is one that may answer the next time. */
     @Test
     void nodesThatDoNotAnswerAreAskedOn() {
-        fake.failure = Optional.of(Problem.UNREACHABLE);
-        monitor.watch(ES, TARGET, Interest.ACTIVE);
+        fake.failure = Optional.of(FailureKind.UNREACHABLE);
+        monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.pass(Duration.ofSeconds(5));
         assertThat(fake.count("health")).isEqualTo(6);
     }
@@ -280,7 +280,7 @@ class ElasticsearchMonitorTest {
         fake.healthName = "another";
         time.pass(Duration.ofSeconds(10));
         assertThat(fresh(STEADY_AGE)).isEmpty();
-        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
+        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(FailureKind.UNEXPECTED);
     }
 
     @Test
@@ -288,7 +288,7 @@ class ElasticsearchMonitorTest {
         settle();
         fake.bug = Optional.of(new IllegalStateException("bug"));
         time.pass(Duration.ofSeconds(20));
-        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
+        assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(FailureKind.UNEXPECTED);
         fake.bug = Optional.empty();
         time.pass(Duration.ofSeconds(10));
         assertThat(fresh(Duration.ofSeconds(1))).isPresent();
@@ -322,9 +322,9 @@ class ElasticsearchMonitorTest {
                     ScriptedElasticsearch.hang(released);
                 });
         try (real) {
-            real.watch(new ResourceID("hangs", "ns"), hanging, Interest.ACTIVE);
+            real.watch(new ResourceID("hangs", "ns"), hanging, PollMode.ACTIVE);
             for (int i = 0; i < 20; i++) {
-                real.watch(new ResourceID("good" + i, "ns"), TARGET, Interest.ACTIVE);
+                real.watch(new ResourceID("good" + i, "ns"), TARGET, PollMode.ACTIVE);
             }
             await().atMost(Duration.ofSeconds(10)).until(() -> heard.size() == 20);
             Instant heardAll = clock.instant();
@@ -351,7 +351,7 @@ class ElasticsearchMonitorTest {
 
     /** Watches until the first poll is done, and counts from there. */
     private void settle() {
-        monitor.watch(ES, TARGET, Interest.STEADY);
+        monitor.watch(ES, TARGET, PollMode.STEADY);
         time.pass(Duration.ofSeconds((long) (3 * jitter)));
         fake.requests.clear();
     }

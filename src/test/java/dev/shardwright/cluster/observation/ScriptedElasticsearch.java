@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.ClusterState;
@@ -13,7 +13,7 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.Endpoint;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
@@ -38,15 +38,15 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     private final InstantSource clock;
     final List<Request> requests = new ArrayList<>();
     final List<Target> targets = new ArrayList<>();
-    List<NodeView> nodes = List.of(node("d-0", "p1", "data"), node("m-0", "p2", "master"));
+    List<Member> nodes = List.of(node("d-0", "p1", "data"), node("m-0", "p2", "master"));
     String version = "8.19.21";
     String healthName = "es";
     int initializingShards;
-    Optional<Problem> failure = Optional.empty();
+    Optional<FailureKind> failure = Optional.empty();
     Optional<RuntimeException> bug = Optional.empty();
     Optional<String> silentNode = Optional.empty();
     Optional<CountDownLatch> hangs = Optional.empty();
-    Map<String, Problem> failures = new HashMap<>(); // of single questions and changes
+    Map<String, FailureKind> failures = new HashMap<>(); // of single questions and changes
     Optional<Consumer<String>> whenAsked = Optional.empty();
     Set<String> draining = Set.of();
     Set<String> shardsOn = Set.of("d-0");
@@ -179,8 +179,8 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
         return new ShardCopy("books", 0, true, ShardCopy.State.STARTED, Optional.of(node), Optional.empty(), bytes);
     }
 
-    static NodeView node(String name, String process, String role) {
-        return new NodeView("id-" + name, process, name, List.of(role), Map.of());
+    static Member node(String name, String process, String role) {
+        return new Member("id-" + name, process, name, List.of(role), Map.of());
     }
 
     static void hang(CountDownLatch released) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeWatchTest {
     private static final ResourceID ES = new ResourceID("es", "ns");
     private static final Reply<UpgradeFacts> GOOD = Reply.answer(Fixtures.upgradeFacts());
-    private static final Reply<UpgradeFacts> BAD = Reply.failure(Problem.TIMED_OUT, "es gave no answer.");
+    private static final Reply<UpgradeFacts> BAD = Reply.failure(FailureKind.TIMED_OUT, "es gave no answer.");
 
     private Instant now = Fixtures.NOW;
     private final Deque<Runnable> work = new ArrayDeque<>();

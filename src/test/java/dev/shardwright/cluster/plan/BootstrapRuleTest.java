@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.FailureKind;
 import static dev.shardwright.cluster.Fixtures.MASTERS;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
@@ -265,8 +266,8 @@ class BootstrapRuleTest {
 
     /** #1486: "initialized" was read from something else than the cluster's own word. */
     @ParameterizedTest
-    @EnumSource(dev.shardwright.elasticsearch.Problem.class)
-    void failedPollOfEachKindNeverMeansFormed(dev.shardwright.elasticsearch.Problem problem) {
+    @EnumSource(FailureKind.class)
+    void failedPollOfEachKindNeverMeansFormed(FailureKind problem) {
         neverMeansFormed(Fixtures.trouble(problem));
     }
 
@@ -329,8 +330,8 @@ class BootstrapRuleTest {
     }
 
     @ParameterizedTest
-    @EnumSource(dev.shardwright.elasticsearch.Problem.class)
-    void failedPollNeverTurnsAFormedClusterBack(dev.shardwright.elasticsearch.Problem problem) {
+    @EnumSource(FailureKind.class)
+    void failedPollNeverTurnsAFormedClusterBack(FailureKind problem) {
         ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
         BootstrapDecision decision = decide(cluster, World.settled(cluster).facts(Fixtures.trouble(problem)));
         assertThat(decision.state()).isEqualTo(State.Complete);

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.FailureKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Fixtures;
@@ -47,8 +48,8 @@ class ClaimPlannerTest {
 
     private static List<PersistentVolumeClaim> shaped(Scene scene) {
         return scene.plan().actions().stream()
-                .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).desired())
+                .filter(KubernetesAction.UpdateClaim.class::isInstance)
+                .map(e -> ((KubernetesAction.UpdateClaim) e).desired())
                 .toList();
     }
 
@@ -109,7 +110,7 @@ class ClaimPlannerTest {
 
     @Test
     void claimsAreNotRelabelledWithoutProof() {
-        for (ElasticsearchFacts facts : Stream.of(dev.shardwright.elasticsearch.Problem.values())
+        for (ElasticsearchFacts facts : Stream.of(FailureKind.values())
                 .map(Fixtures::trouble)
                 .toList()) {
             assertThat(shaped(scene().unlabelled("es-data-1").facts(facts))).isEmpty();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,7 +83,7 @@ class DeletedVolumesTest {
                 .pod("es-data-2", p -> p.unschedulable("no room"))
                 .says(a -> a.without("es-data-2"));
         assertThat(scene.holds("es-data-2")).contains(NodeRule.DataWouldBeLost);
-        assertThat(scene.failing(Problem.TIMED_OUT).replaced()).doesNotContain("es-data-2");
+        assertThat(scene.failing(FailureKind.TIMED_OUT).replaced()).doesNotContain("es-data-2");
     }
 
     @Test

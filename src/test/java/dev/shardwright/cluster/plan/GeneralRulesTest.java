@@ -9,7 +9,7 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,8 +98,8 @@ class GeneralRulesTest {
 
     /** #1447: an error was read as "drained". The last good facts do not count once a poll has failed. */
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void errorReadAsDrained_opensearch1447(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void errorReadAsDrained_opensearch1447(FailureKind problem) {
         for (Supplier<Scene> scene : List.<Supplier<Scene>>of(GeneralRulesTest::removal, GeneralRulesTest::restart)) {
             Scene good = scene.get().failing(problem);
             assertUntouched(good);
@@ -157,7 +157,7 @@ class GeneralRulesTest {
         Scene scene = removal().says(a -> a.uuid(Fixtures.OTHER_UUID));
         assertThat(scene.holds("es-data-2")).contains(NodeRule.Stalled);
         assertThat(scene.plan().problems())
-                .extracting(dev.shardwright.cluster.plan.Problem::reason)
+                .extracting(Problem::reason)
                 .containsExactly(ConditionReason.ClusterIdentityChanged);
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.FailureKind;
 import static dev.shardwright.cluster.Fixtures.MASTERS;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
@@ -57,8 +58,8 @@ class KubernetesActionPlannerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(dev.shardwright.elasticsearch.Problem.class)
-    void labelsNothingWithoutProof(dev.shardwright.elasticsearch.Problem problem) {
+    @EnumSource(FailureKind.class)
+    void labelsNothingWithoutProof(FailureKind problem) {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         World world = new World(known).statefulSets().claims(Optional.empty());
         for (ElasticsearchFacts facts : List.of(
@@ -283,8 +284,8 @@ class KubernetesActionPlannerTest {
 
     private List<String> labelled(World world) {
         return effects(cluster, world).stream()
-                .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).desired().getMetadata())
+                .filter(KubernetesAction.UpdateClaim.class::isInstance)
+                .map(e -> ((KubernetesAction.UpdateClaim) e).desired().getMetadata())
                 .filter(m -> m.getLabels().get(Labels.CLUSTER_UUID).equals(Labels.uuidAsLabel(UUID)))
                 .map(ObjectMeta::getName)
                 .toList();

@@ -9,8 +9,8 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -24,7 +24,7 @@ class MasterMajorityTest {
 
     private final ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
     private final World world = new World(cluster).statefulSets();
-    private ElasticsearchFacts facts = trouble(Problem.NO_MASTER, LONG);
+    private ElasticsearchFacts facts = trouble(FailureKind.NO_MASTER, LONG);
 
     @Test
     void twoOfThreeVolumesLost() {
@@ -92,14 +92,14 @@ class MasterMajorityTest {
 
     @Test
     void electionThatIsNotDueYet() {
-        facts = trouble(Problem.NO_MASTER, MasterMajority.GRACE_PERIOD.minusSeconds(1));
+        facts = trouble(FailureKind.NO_MASTER, MasterMajority.GRACE_PERIOD.minusSeconds(1));
         master(0, true, p -> p.reports("present", "none").running());
         notYetKnown("the election");
     }
 
     @ParameterizedTest
-    @EnumSource(value = Problem.class, names = "NO_MASTER", mode = EnumSource.Mode.EXCLUDE)
-    void silenceSaysNothing(Problem problem) {
+    @EnumSource(value = FailureKind.class, names = "NO_MASTER", mode = EnumSource.Mode.EXCLUDE)
+    void silenceSaysNothing(FailureKind problem) {
         facts = trouble(problem, LONG);
         master(0, true, p -> p.reports("present", "none").running());
         others();
@@ -143,8 +143,8 @@ class MasterMajorityTest {
         return MasterMajority.doubt(cluster, seen, BootstrapRule.decide(BootstrapView.of(cluster, seen, NOW)), NOW);
     }
 
-    private static ElasticsearchFacts trouble(Problem problem, Duration since) {
+    private static ElasticsearchFacts trouble(FailureKind problem, Duration since) {
         return new ElasticsearchFacts(
-                Optional.empty(), Optional.of(new Trouble(problem, "it is so", NOW.minus(since), NOW)));
+                Optional.empty(), Optional.of(new PollFailure(problem, "it is so", NOW.minus(since), NOW)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.FailureKind;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static dev.shardwright.cluster.Fixtures.UUID;
@@ -195,7 +196,7 @@ class NodePlannerTest {
 
     static Stream<Arguments> membershipUnknown() {
         return Stream.concat(
-                Stream.of(dev.shardwright.elasticsearch.Problem.values())
+                Stream.of(FailureKind.values())
                         .map(Fixtures::trouble)
                         .map(Arguments::of),
                 Stream.of(
@@ -346,7 +347,7 @@ class NodePlannerTest {
         assertThat(evictions(ElasticsearchFacts.NONE))
                 .as("not asked yet: as it was")
                 .isEmpty();
-        for (var problem : dev.shardwright.elasticsearch.Problem.values()) {
+        for (var problem : FailureKind.values()) {
             assertThat(evictions(Fixtures.trouble(problem))).as("%s", problem).contains(false);
         }
     }

@@ -6,7 +6,7 @@ import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Shutdowns.Entry;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -63,8 +63,8 @@ class NothingLeftBehindTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void somethingMayBeLeftBehindOnAnyError(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void somethingMayBeLeftBehindOnAnyError(FailureKind problem) {
         assertThat(scene().failing(problem).plan().nothingLeftBehind()).isFalse();
     }
 

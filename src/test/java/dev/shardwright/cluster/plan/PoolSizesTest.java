@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.FailureKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -72,7 +73,7 @@ class PoolSizesTest {
         assertThat(shrinking.sizes()).containsEntry("data", 4);
         assertThat(shrinking.node("es-data-3").intent()).isEqualTo(Intent.Remove);
         assertThat(shrinking
-                        .failing(dev.shardwright.elasticsearch.Problem.UNREACHABLE)
+                        .failing(FailureKind.UNREACHABLE)
                         .sizes())
                 .containsEntry("data", 4);
         Scene noRoom = Scene.running(MASTERS, "old 3 data", "data 3 data")

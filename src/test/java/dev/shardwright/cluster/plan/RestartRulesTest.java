@@ -8,7 +8,7 @@ import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ForgetShutdown;
 import dev.shardwright.elasticsearch.ElasticsearchStep.RegisterRestart;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Shutdowns.Entry;
 import java.util.List;
 import java.util.function.Consumer;
@@ -412,7 +412,7 @@ class RestartRulesTest {
     /** All Kubernetes nodes were restarted, and a plugin can no longer be downloaded: only a changed spec helps. */
     @Test
     void correctedPluginsReachNodesThatCannotStartAfterAReboot() {
-        Scene scene = Scene.running("all 2 master,data").changed().failing(Problem.UNREACHABLE);
+        Scene scene = Scene.running("all 2 master,data").changed().failing(FailureKind.UNREACHABLE);
         for (int i = 0; i < 2; i++) {
             scene.pod("es-all-" + i, p -> p.initCrashingAfterReboot("install-plugins"));
         }

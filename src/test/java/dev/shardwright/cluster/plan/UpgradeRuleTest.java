@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.FailureKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
@@ -11,7 +12,7 @@ import dev.shardwright.elasticsearch.Deprecations;
 import dev.shardwright.elasticsearch.Deprecations.Issue;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import dev.shardwright.elasticsearch.UpgradeFacts.Index;
 import java.time.Duration;
@@ -111,14 +112,14 @@ class UpgradeRuleTest {
         String larger = Fixtures.SPEC.replace("8.19.21", "9.5.3").replace("1Gi", "2Gi");
         Plan plan = Planner.plan(Fixtures.formed(Fixtures.cluster(larger)), world.see(), NOW);
         assertThat(plan.mayAct()).isFalse();
-        assertThat(plan.actions()).hasSize(5).allMatch(KubernetesAction.ShapeClaim.class::isInstance);
+        assertThat(plan.actions()).hasSize(5).allMatch(KubernetesAction.UpdateClaim.class::isInstance);
     }
 
     private static UpgradeReading failing(Duration lasting) {
         return new UpgradeReading(
                 NOW,
                 NOW.minus(lasting),
-                Reply.failure(dev.shardwright.elasticsearch.Problem.SERVER_ERROR, "es answered with status 500."));
+                Reply.failure(FailureKind.SERVER_ERROR, "es answered with status 500."));
     }
 
     @Test
@@ -178,10 +179,10 @@ class UpgradeRuleTest {
 
     @Test
     void fullDisksAreNamed() {
-        Room room = new Room(
+        ClusterCapacity room = new ClusterCapacity(
                 List.of(new NodeDisk("es-data-0", 1000, 100), new NodeDisk("es-data-1", 1000, 500)),
-                new Room.Watermark.Used(0.85, Optional.empty()),
-                new Room.Watermark.None(),
+                new ClusterCapacity.Watermark.Used(0.85, Optional.empty()),
+                new ClusterCapacity.Watermark.None(),
                 1000,
                 0,
                 "all");
@@ -218,7 +219,7 @@ class UpgradeRuleTest {
         assertThat(obstacle(plan("9.5.3", "config: {a: {b: 1}}\n", reading))).contains("Setting [a.b]");
     }
 
-    private static UpgradeRule.Verdict requested(String version, Optional<UpgradeReading> reading) {
+    private static UpgradeRule.CheckResult requested(String version, Optional<UpgradeReading> reading) {
         ElasticCluster cluster = Fixtures.formed(
                 Fixtures.cluster(Fixtures.SPEC + "update: {check: " + version + "}\nimage: es:8.19.21\n"));
         World world = World.settled(cluster).upgrade(reading);
@@ -231,7 +232,7 @@ class UpgradeRuleTest {
         Optional<UpgradeReading> good = Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts()));
         Optional<UpgradeReading> bad = Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts(ANCIENT)));
         assertThat(requested("9.5.3", good))
-                .isEqualTo(new UpgradeRule.Verdict(
+                .isEqualTo(new UpgradeRule.CheckResult(
                         ConditionReason.NoObstacles,
                         "Elasticsearch 9.5.3: no obstacles found. Note: spec.image is an image of 8.19.21. Change it to one"
                                 + " of 9.5.3 together with spec.version"));
@@ -241,7 +242,7 @@ class UpgradeRuleTest {
         assertThat(requested("8.18.0", good).message()).contains("cannot go back to 8.18.0");
         assertThat(requested("9.5.3", Optional.empty()).reason()).isEqualTo(ConditionReason.CheckPending);
         assertThat(requested("9.5.3", Optional.of(failing(Duration.ofHours(1)))))
-                .isEqualTo(new UpgradeRule.Verdict(
+                .isEqualTo(new UpgradeRule.CheckResult(
                         ConditionReason.CheckPending,
                         "Elasticsearch 9.5.3: not known yet. es answered with status 500."));
     }

@@ -9,7 +9,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ClearVotingExclusions;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ExcludeFromVoting;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -327,7 +327,7 @@ class VoteRulesTest {
         assertThat(counts.sizes()).containsEntry("master", 3);
         Scene unknown = neverJoined(a -> a.voters());
         assertThat(unknown.holds("es-master-2")).contains(NodeRule.StillInVotingConfiguration);
-        Scene silent = neverJoined(a -> {}).failing(Problem.TIMED_OUT);
+        Scene silent = neverJoined(a -> {}).failing(FailureKind.TIMED_OUT);
         assertThat(silent.sizes()).containsEntry("master", 3);
     }
 
@@ -340,7 +340,7 @@ class VoteRulesTest {
                 .wants("master 3 master", DATA)
                 .unlabelled("es-master-3")
                 .pod("es-master-3", p -> p.unschedulable("no host fits"))
-                .failing(Problem.TIMED_OUT);
+                .failing(FailureKind.TIMED_OUT);
         assertThat(later.sizes()).as("no first master").containsEntry("master", 3);
     }
 

@@ -21,7 +21,7 @@ final class Store {
     /** Hashing passwords takes its time: once is enough. */
     private static final List<Secret> USERS = usersOnly();
 
-    private final CredentialsKeeper keeper = new CredentialsKeeper();
+    private final CredentialsManager keeper = new CredentialsManager();
 
     ElasticCluster cluster = Fixtures.cluster();
     Instant now = NOW;
@@ -36,7 +36,7 @@ final class Store {
 
     /** A pass of a keeper for a cluster without repositories and Kibanas. */
     static Credentials keep(
-            CredentialsKeeper keeper,
+            CredentialsManager keeper,
             ElasticCluster cluster,
             Map<String, Secret> stored,
             Map<String, Secret> users,
@@ -54,7 +54,7 @@ final class Store {
     }
 
     private static List<Secret> usersOnly() {
-        return keep(new CredentialsKeeper(), Fixtures.cluster(), Map.of(), Map.of(), NOW).secrets().stream()
+        return keep(new CredentialsManager(), Fixtures.cluster(), Map.of(), Map.of(), NOW).secrets().stream()
                 .filter(s -> s.getMetadata().getName().matches("es-.*-user|es-file-realm"))
                 .toList();
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.kubernetes.StatusGate;
-import dev.shardwright.kubernetes.StatusGate.Verdict;
+import dev.shardwright.kubernetes.StatusGate.Decision;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -23,13 +23,13 @@ class StatusGateTest {
     @Test
     void firstStatusIsWritten() {
         assertThat(decide(Optional.empty(), status("0/5", "False", "NotFormed"), 0))
-                .isEqualTo(new Verdict.Write());
+                .isEqualTo(new Decision.Write());
     }
 
     @Test
     void sameStatusIsNotWritten() {
         assertThat(decide(Optional.of(status("1/5", "False", "x")), status("1/5", "False", "x"), 100))
-                .isEqualTo(new Verdict.Same());
+                .isEqualTo(new Decision.Same());
     }
 
     @Test
@@ -37,26 +37,26 @@ class StatusGateTest {
         var before = status("1/5", "False", "x");
         decide(Optional.empty(), before, 0);
         assertThat(decide(Optional.of(before), status("2/5", "False", "x"), 4))
-                .isEqualTo(new Verdict.Later(Duration.ofSeconds(6)));
-        assertThat(decide(Optional.of(before), status("3/5", "False", "x"), 10)).isEqualTo(new Verdict.Write());
+                .isEqualTo(new Decision.Later(Duration.ofSeconds(6)));
+        assertThat(decide(Optional.of(before), status("3/5", "False", "x"), 10)).isEqualTo(new Decision.Write());
         assertThat(decide(Optional.of(before), status("4/5", "False", "x"), 11))
-                .isEqualTo(new Verdict.Later(Duration.ofSeconds(9)));
+                .isEqualTo(new Decision.Later(Duration.ofSeconds(9)));
     }
 
     @Test
     void turnsAreWrittenAtOnce() {
         var before = status("1/5", "False", "x");
         decide(Optional.empty(), before, 0);
-        assertThat(decide(Optional.of(before), status("5/5", "True", "x"), 1)).isEqualTo(new Verdict.Write());
-        assertThat(decide(Optional.of(before), status("5/5", "False", "y"), 2)).isEqualTo(new Verdict.Write());
+        assertThat(decide(Optional.of(before), status("5/5", "True", "x"), 1)).isEqualTo(new Decision.Write());
+        assertThat(decide(Optional.of(before), status("5/5", "False", "y"), 2)).isEqualTo(new Decision.Write());
     }
 
     @Test
     void decidedSizesAreWrittenAtOnce() {
         var before = sized(2, "Steady");
         decide(Optional.empty(), before, 0);
-        assertThat(decide(Optional.of(before), sized(2, "CoolingDown"), 1)).isInstanceOf(Verdict.Later.class);
-        assertThat(decide(Optional.of(before), sized(3, "ScaledUp"), 2)).isEqualTo(new Verdict.Write());
+        assertThat(decide(Optional.of(before), sized(2, "CoolingDown"), 1)).isInstanceOf(Decision.Later.class);
+        assertThat(decide(Optional.of(before), sized(3, "ScaledUp"), 2)).isEqualTo(new Decision.Write());
     }
 
     private static ElasticClusterStatus sized(int replicas, String reason) {
@@ -82,10 +82,10 @@ class StatusGateTest {
                         Optional.of(status("1/5", "False", "x")),
                         status("2/5", "False", "x"),
                         NOW.plusSeconds(1)))
-                .isEqualTo(new Verdict.Write());
+                .isEqualTo(new Decision.Write());
         gate.forget(ID);
         assertThat(decide(Optional.of(status("1/5", "False", "x")), status("2/5", "False", "x"), 1))
-                .isEqualTo(new Verdict.Write());
+                .isEqualTo(new Decision.Write());
     }
 
     @Test
@@ -116,7 +116,7 @@ class StatusGateTest {
                 .isEmpty();
     }
 
-    private Verdict decide(Optional<ElasticClusterStatus> written, ElasticClusterStatus next, int seconds) {
+    private Decision decide(Optional<ElasticClusterStatus> written, ElasticClusterStatus next, int seconds) {
         return gate.decide(ID, written, next, NOW.plusSeconds(seconds));
     }
 

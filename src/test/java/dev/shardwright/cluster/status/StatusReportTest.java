@@ -18,12 +18,12 @@ import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterHealth.Status;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
@@ -69,7 +69,7 @@ class StatusReportTest {
                 .offer(MASTERS)
                 .pod(Pods.of(fresh, "master", 0).running().build())
                 .facts(new ElasticsearchFacts(
-                        Optional.empty(), Fixtures.trouble(Problem.NO_MASTER).pollFailure()));
+                        Optional.empty(), Fixtures.trouble(FailureKind.NO_MASTER).pollFailure()));
         ElasticClusterStatus status = status(fresh, world);
         is(status, "Ready", "False", "NotFormed");
         is(status, "Bootstrapped", "False", "Forming");
@@ -117,7 +117,7 @@ class StatusReportTest {
         "UNEXPECTED, UnexpectedAnswer, an error or an unexpected answer",
         "MALFORMED, UnexpectedAnswer, an error or an unexpected answer",
     })
-    void eachTroubleIsToldApart(Problem problem, String reason, String words) {
+    void eachTroubleIsToldApart(FailureKind problem, String reason, String words) {
         ElasticClusterStatus status = status(cluster, World.settled(cluster).facts(Fixtures.trouble(problem)));
         is(status, "Ready", "Unknown", reason);
         assertThat(condition(status, "Ready").getMessage()).contains(words);
@@ -129,8 +129,8 @@ class StatusReportTest {
 
     /** #1447: an error was read as success. */
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void troubleIsNeverReady(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void troubleIsNeverReady(FailureKind problem) {
         assertThat(condition(status(cluster, World.settled(cluster).facts(Fixtures.trouble(problem))), "Ready")
                         .getStatus())
                 .isNotEqualTo("True");
@@ -298,7 +298,7 @@ class StatusReportTest {
         assertThat(report(cluster, unasked, NOW, List.of()).isTooEarly()).isTrue();
         assertThat(report(cluster, World.settled(cluster), NOW, List.of()).isTooEarly())
                 .isFalse();
-        for (Problem problem : Problem.values()) {
+        for (FailureKind problem : FailureKind.values()) {
             assertThat(report(cluster, World.settled(cluster).facts(Fixtures.trouble(problem)), NOW, List.of())
                             .isTooEarly())
                     .isFalse();
@@ -387,7 +387,7 @@ class StatusReportTest {
 
     private static ReconcileResult report(ElasticCluster of, World world, Instant now, List<ApplyFailure> failures) {
         Plan plan = Planner.plan(of, world.see(), now);
-        Interest interest = plan.nothingLeftBehind() ? Interest.STEADY : Interest.ACTIVE;
+        PollMode interest = plan.nothingLeftBehind() ? PollMode.STEADY : PollMode.ACTIVE;
         return new ReconcileResult(
                 of, world.see(), plan, List.of(), Fixtures.noCredentials(), failures, interest, Optional.empty(), now);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Statistics;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -96,7 +96,7 @@ class StatisticsCacheTest {
         boolean[] fails = {false};
         StatisticsCache cache = cache(cluster -> {
             if (fails[0] && cluster.getName().equals("es-1")) {
-                return Reply.failure(Problem.UNREACHABLE, "no");
+                return Reply.failure(FailureKind.UNREACHABLE, "no");
             }
             if (fails[0] && cluster.getName().equals("es-2")) {
                 throw new IllegalStateException("a bug");

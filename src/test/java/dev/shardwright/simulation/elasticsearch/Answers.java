@@ -7,7 +7,7 @@ import static dev.shardwright.elasticsearch.ShardCopy.State.UNASSIGNED;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
@@ -64,13 +64,13 @@ final class Answers {
                 cluster.master().map(EsNode::name),
                 cluster.members().stream()
                         .sorted(Comparator.comparing(EsNode::name))
-                        .map(n -> new NodeView(
+                        .map(n -> new Member(
                                 n.id(),
                                 n.process(),
                                 n.name(),
                                 n.roles(),
                                 n.pod()
-                                        .map(uid -> Map.of(NodeView.POD_ATTRIBUTE, uid))
+                                        .map(uid -> Map.of(Member.POD_ATTRIBUTE, uid))
                                         .orElse(Map.of())))
                         .toList(),
                 List.copyOf(cluster.votes().config()),

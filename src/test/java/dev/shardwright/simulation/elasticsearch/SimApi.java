@@ -10,7 +10,7 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.Endpoint;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Elasticsearch as the operator meets it: by the nodes that it knows of, with every failure there is. */
 public final class SimApi implements ElasticsearchApi {
-    private static final List<Problem> PROBLEMS = List.of(Problem.values());
+    private static final List<FailureKind> PROBLEMS = List.of(FailureKind.values());
 
     private final Chance chance;
     private final Trace trace;
@@ -200,7 +200,7 @@ public final class SimApi implements ElasticsearchApi {
 
     /** Fails before the change took place, or after. */
     private Reply<Done> change(String what, BooleanSupplier change) {
-        Optional<Problem> before = failure();
+        Optional<FailureKind> before = failure();
         if (before.isPresent()) {
             trace.say("operator", what, ": ", before.get());
             return new Reply.Failure<>(before.get(), "simulated");
@@ -210,14 +210,14 @@ public final class SimApi implements ElasticsearchApi {
         trace.say("operator", what, done ? "" : ": refused");
         if (chance.percent(failures)) {
             trace.count(Fault.LOST_ANSWER);
-            return new Reply.Failure<>(Problem.TIMED_OUT, "simulated, and the change took place");
+            return new Reply.Failure<>(FailureKind.TIMED_OUT, "simulated, and the change took place");
         }
-        return done ? new Reply.Answer<>(new Done()) : new Reply.Failure<>(Problem.UNEXPECTED, "refused");
+        return done ? new Reply.Answer<>(new Done()) : new Reply.Failure<>(FailureKind.UNEXPECTED, "refused");
     }
 
-    private Optional<Problem> failure() {
+    private Optional<FailureKind> failure() {
         if (endpoints.isEmpty()) {
-            return Optional.of(Problem.NO_ENDPOINT);
+            return Optional.of(FailureKind.NO_ENDPOINT);
         }
         if (chance.percent(failures)) {
             trace.count(Fault.FAILED_REQUEST);
@@ -226,9 +226,9 @@ public final class SimApi implements ElasticsearchApi {
         Stream<EsNode> reached = endpoints.stream().flatMap(e -> cluster.process(e).stream());
         return reached.findFirst()
                 .map(node -> cluster.isReady(node) && cluster.master().isPresent()
-                        ? Optional.<Problem>empty()
-                        : Optional.of(Problem.NO_MASTER))
-                .orElse(Optional.of(Problem.UNREACHABLE));
+                        ? Optional.<FailureKind>empty()
+                        : Optional.of(FailureKind.NO_MASTER))
+                .orElse(Optional.of(FailureKind.UNREACHABLE));
     }
 
     private <T> List<T> withGaps(List<T> all) {

@@ -19,5 +19,5 @@ public interface PassMaker {
     }
 
     /** A pass by these. */
-    Reconciliation make(Observer observer, Reconciliation.Keeper keeper, PlanExecutor actor);
+    Reconciliation make(Observer observer, Reconciliation.CredentialsSource keeper, PlanExecutor actor);
 }

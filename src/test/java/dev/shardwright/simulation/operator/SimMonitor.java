@@ -2,11 +2,11 @@ package dev.shardwright.simulation.operator;
 
 import dev.shardwright.cluster.observation.ClusterReadings;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.simulation.Chance;
 import dev.shardwright.simulation.Fault;
@@ -34,7 +34,7 @@ final class SimMonitor implements ElasticsearchSteps {
     private final ClusterReadings readings;
     private final Queue<ElasticsearchStep> steps = new ArrayDeque<>();
     private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
-    private Interest interest = Interest.STEADY;
+    private PollMode interest = PollMode.STEADY;
     private long requestedAt;
     private int requests;
     private int timer;
@@ -67,7 +67,7 @@ final class SimMonitor implements ElasticsearchSteps {
         return facts;
     }
 
-    void watch(List<String> endpoints, Interest wanted) {
+    void watch(List<String> endpoints, PollMode wanted) {
         api.ask(endpoints);
         boolean closer = wanted.compareTo(interest) > 0;
         boolean first = !watched;
@@ -140,7 +140,7 @@ final class SimMonitor implements ElasticsearchSteps {
                     TIME_OUT,
                     () -> operator.alive(this, () -> {
                         readings.invalidate();
-                        publish(troubled(Problem.TIMED_OUT), asked);
+                        publish(troubled(FailureKind.TIMED_OUT), asked);
                     }));
             return;
         }
@@ -164,7 +164,7 @@ final class SimMonitor implements ElasticsearchSteps {
     }
 
     private long pause() {
-        int interval = interest == Interest.STEADY ? 10_000 : 1_000;
+        int interval = interest == PollMode.STEADY ? 10_000 : 1_000;
         int jitter = chance.between(0, interval / 10);
         return (long) interval + jitter;
     }
@@ -176,9 +176,9 @@ final class SimMonitor implements ElasticsearchSteps {
                 : new ElasticsearchFacts(readings.known(), Optional.empty());
     }
 
-    private ElasticsearchFacts troubled(Problem problem) {
+    private ElasticsearchFacts troubled(FailureKind problem) {
         Instant now = clock.instant();
-        Instant since = facts.pollFailure().map(Trouble::since).orElse(now);
-        return new ElasticsearchFacts(facts.known(), Optional.of(new Trouble(problem, "simulated", since, now)));
+        Instant since = facts.pollFailure().map(PollFailure::since).orElse(now);
+        return new ElasticsearchFacts(facts.known(), Optional.of(new PollFailure(problem, "simulated", since, now)));
     }
 }

@@ -254,10 +254,10 @@ public final class SimOperator {
                 Optional.ofNullable(report.cluster().getStatus());
         Optional<Duration> again = l.pace.after(ID, report);
         switch (l.gate.decide(ID, written, status, report.now())) {
-            case StatusGate.Verdict.Same() -> again.ifPresent(d -> later(l, d));
-            case StatusGate.Verdict.Later(var after) ->
+            case StatusGate.Decision.Same() -> again.ifPresent(d -> later(l, d));
+            case StatusGate.Decision.Later(var after) ->
                 later(l, again.filter(a -> a.compareTo(after) < 0).orElse(after));
-            case StatusGate.Verdict.Write() -> {
+            case StatusGate.Decision.Write() -> {
                 again.ifPresent(d -> later(l, d));
                 write(l, status);
             }

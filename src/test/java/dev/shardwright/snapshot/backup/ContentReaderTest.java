@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ContentReaderTest {
     /** A cluster that does not answer at all would make every count of a backup wrong. */
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void onlyAnIndexIsSkippedAndNotTheCluster(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void onlyAnIndexIsSkippedAndNotTheCluster(FailureKind problem) {
         Reply<String> failure = Reply.failure(problem, "no.");
         boolean isOfOneIndex = Set.of("FORBIDDEN", "TIMED_OUT", "SERVER_ERROR", "UNEXPECTED", "MALFORMED")
                 .contains(problem.name());

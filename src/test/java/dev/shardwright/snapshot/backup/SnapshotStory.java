@@ -8,12 +8,12 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.NewSnapshot;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -58,7 +58,7 @@ final class SnapshotStory extends SnapshotWorld {
         private BooleanSupplier isNodeBroken = () -> false;
 
         @Override
-        public Reply<Verdict<List<VerifiedNode>>> verifyRepository(String name) {
+        public Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
             if (!repositories.containsKey(name)) {
                 return super.verifyRepository(name);
             }
@@ -72,14 +72,14 @@ final class SnapshotStory extends SnapshotWorld {
         }
 
         @Override
-        public Reply<Verdict<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
+        public Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
             return clock.instant().isBefore(busy)
                     ? refused(503, "concurrent_snapshot_execution_exception", "a snapshot is already running")
                     : super.startSnapshot(repository, name, wanted);
         }
 
         @Override
-        public Reply<Verdict<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
+        public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
             return isListEmpty.getAsBoolean() ? granted(Optional.empty()) : super.snapshot(repository, name);
         }
     }
@@ -136,7 +136,7 @@ final class SnapshotStory extends SnapshotWorld {
             addIndex("logs-blocked").settings.put("index.blocks.read", "true");
         }
         if (chance.nextInt(30) == 0) {
-            addIndex("logs-restricted").problem = Optional.of(Problem.FORBIDDEN);
+            addIndex("logs-restricted").problem = Optional.of(FailureKind.FORBIDDEN);
         }
         if (chance.nextInt(5) == 0) {
             addIndex(".security-7").system = true;

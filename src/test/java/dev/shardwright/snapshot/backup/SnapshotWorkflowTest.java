@@ -6,12 +6,12 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.NewSnapshot;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -85,9 +85,9 @@ class SnapshotWorkflowTest {
         private World world;
 
         @Override
-        public Reply<Verdict<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
+        public Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
             if (!world.refusals.isEmpty()) {
-                return Reply.answer(new Verdict.Refused<>(world.refusals.remove()));
+                return Reply.answer(new Outcome.Refused<>(world.refusals.remove()));
             }
             world.starts.add(wanted);
             return super.startSnapshot(repository, name, wanted);
@@ -199,7 +199,7 @@ class SnapshotWorkflowTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FORBIDDEN", "TIMED_OUT", "SERVER_ERROR", "UNEXPECTED", "MALFORMED"})
-    void anIndexThatCannotBeCountedStopsNoBackup(Problem problem) {
+    void anIndexThatCannotBeCountedStopsNoBackup(FailureKind problem) {
         world.addIndex("broken").problem = Optional.of(problem);
         assertEnded(world, "True", "Completed");
         assertThat(world.succeeded().getMessage()).contains("broken (no answer for it)");
@@ -220,7 +220,7 @@ class SnapshotWorkflowTest {
     void documentsThatCannotBeReadAreNotReadAgainForEver() {
         World hanging = new World("samples: 3");
         IntStream.range(0, 25).forEach(i -> hanging.addIndex("i" + i));
-        hanging.operator.problems = List.of(Problem.TIMED_OUT);
+        hanging.operator.problems = List.of(FailureKind.TIMED_OUT);
         hanging.operator.lose("sample");
         hanging.operator.before("sample", () -> hanging.clock.advance(Duration.ofSeconds(30)));
         hanging.stopAfter(7200);

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A Snapshot, and a cluster with the open index a and the closed index c, in virtual time. */
-class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implements References {
+class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implements SnapshotReferences {
     static final ClusterResolver.Lookup FOUND = SimulatedRepository.FOUND;
     static final Instant NOON = VirtualClock.START;
     static final String UID = "0f3a9c1e-1111-2222-3333-444444444444";

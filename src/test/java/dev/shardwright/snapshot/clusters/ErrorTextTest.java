@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.elasticsearch.Authentication;
 import dev.shardwright.elasticsearch.Endpoint;
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeComplaint;
+import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
 import dev.shardwright.elasticsearch.Target;
 import dev.shardwright.elasticsearch.Trust;
 import java.util.List;
@@ -39,8 +39,8 @@ class ErrorTextTest {
 
     @Test
     void theSameNodesAreToldInTheSameOrder() {
-        NodeComplaint one = new NodeComplaint("id-9", Optional.of("es-1"), "no.");
-        NodeComplaint two = new NodeComplaint("id-1", Optional.of("es-2"), "no, too.");
+        NodeError one = new NodeError("id-9", Optional.of("es-1"), "no.");
+        NodeError two = new NodeError("id-1", Optional.of("es-2"), "no, too.");
         String first = ErrorText.of(new ErrorResponse(500, "x_exception", "[[id-9..", List.of(), List.of(one, two)));
         String second = ErrorText.of(new ErrorResponse(500, "x_exception", "[[id-1..", List.of(), List.of(two, one)));
         assertThat(first).isEqualTo(second).isEqualTo("x_exception: node es-1: no.");

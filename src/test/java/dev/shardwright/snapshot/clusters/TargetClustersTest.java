@@ -7,11 +7,11 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.Authentication;
 import dev.shardwright.elasticsearch.BaseUrl;
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Target;
 import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.workflow.StoppedException;
 import dev.shardwright.workflow.WaitingException;
@@ -44,14 +44,14 @@ class TargetClustersTest {
     @Test
     void anAnswerIsReturned() {
         String answer = cluster.ask(api -> Reply.answer("a"));
-        String value = cluster.require(api -> Reply.answer(new Verdict.Granted<>("a")));
+        String value = cluster.require(api -> Reply.answer(new Outcome.Accepted<>("a")));
         assertThat(answer).isEqualTo("a");
         assertThat(value).isEqualTo("a");
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void withoutAnAnswerTheWorkflowWaits(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void withoutAnAnswerTheWorkflowWaits(FailureKind problem) {
         assertThatThrownBy(() -> cluster.ask(api -> Reply.failure(problem, "https://search.example.org is silent")))
                 .isInstanceOfSatisfying(
                         WaitingException.class, e -> assertThat(e.reason()).isEqualTo(TargetCluster.reason(problem)))
@@ -60,8 +60,8 @@ class TargetClustersTest {
 
     @Test
     void aRefusalIsAnAnswerUnlessTheRequestIsRequired() {
-        Verdict<String> refused = new Verdict.Refused<>(new ErrorResponse(400, "type", "reason", List.of(), List.of()));
-        Verdict<String> verdict = cluster.ask(api -> Reply.answer(refused));
+        Outcome<String> refused = new Outcome.Refused<>(new ErrorResponse(400, "type", "reason", List.of(), List.of()));
+        Outcome<String> verdict = cluster.ask(api -> Reply.answer(refused));
         assertThat(verdict).isEqualTo(refused);
         assertThatThrownBy(() -> cluster.require(api -> Reply.answer(refused)))
                 .isInstanceOf(WaitingException.class)

@@ -6,7 +6,7 @@ import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.workflow.StoppedException;
 import java.time.Duration;
@@ -81,7 +81,7 @@ final class CalmMigration extends MigrationWorld {
 
     /** No request to a cluster gets an answer. */
     CalmMigration silence(boolean is) {
-        operator.problems = List.of(Problem.TIMED_OUT);
+        operator.problems = List.of(FailureKind.TIMED_OUT);
         source.isSilent = is;
         target.isSilent = is;
         return this;

@@ -12,9 +12,9 @@ import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.clusters.TargetCluster;
@@ -43,13 +43,13 @@ class MigrationClustersTest {
         final Map<String, IndexOperations> operations = new HashMap<>();
         final List<String> closed = new ArrayList<>();
         final List<String> silent = new ArrayList<>();
-        Problem problem = Problem.TIMED_OUT;
+        FailureKind problem = FailureKind.TIMED_OUT;
         Runnable whileAsked = () -> {};
         final Map<String, String> refusing = new HashMap<>();
         final List<String> done = new ArrayList<>();
         List<AliasInfo> aliases = List.of();
 
-        private <T> Reply<Verdict<T>> change(String what, String index, T value) {
+        private <T> Reply<Outcome<T>> change(String what, String index, T value) {
             if (silent.contains(index)) {
                 return Reply.failure(problem, "no answer");
             }
@@ -61,9 +61,9 @@ class MigrationClustersTest {
         }
 
         @Override
-        public Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions) {
+        public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
             return silent.contains("indices")
-                    ? Reply.failure(Problem.MALFORMED, "cut")
+                    ? Reply.failure(FailureKind.MALFORMED, "cut")
                     : granted(settings.entrySet().stream()
                             .map(e -> new IndexDetails(
                                     e.getKey(),
@@ -81,11 +81,11 @@ class MigrationClustersTest {
 
         @Override
         public Reply<List<DataStreamInfo>> dataStreams() {
-            return silent.contains("streams") ? Reply.failure(Problem.BUSY, "busy") : super.dataStreams();
+            return silent.contains("streams") ? Reply.failure(FailureKind.BUSY, "busy") : super.dataStreams();
         }
 
         @Override
-        public Reply<Verdict<Map<String, IndexOperations>>> operations(List<String> names) {
+        public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
             whileAsked.run();
             Map<String, IndexOperations> told = new HashMap<>(operations);
             told.keySet().retainAll(names);
@@ -93,22 +93,22 @@ class MigrationClustersTest {
         }
 
         @Override
-        public Reply<Verdict<WriteBlock>> blockWrites(String index) {
+        public Reply<Outcome<WriteBlock>> blockWrites(String index) {
             return change("blocks", index, WriteBlock.THERE_BEFORE);
         }
 
         @Override
-        public Reply<Verdict<Done>> allowWrites(String index) {
+        public Reply<Outcome<Done>> allowWrites(String index) {
             return change("opens", index, new Done());
         }
 
         @Override
         public Reply<List<AliasInfo>> aliases() {
-            return silent.contains("aliases") ? Reply.failure(Problem.BUSY, "busy") : Reply.answer(aliases);
+            return silent.contains("aliases") ? Reply.failure(FailureKind.BUSY, "busy") : Reply.answer(aliases);
         }
 
         @Override
-        public Reply<Verdict<Done>> changeAliases(List<AliasAction> actions) {
+        public Reply<Outcome<Done>> changeAliases(List<AliasAction> actions) {
             return change(actions.toString(), "aliases", new Done());
         }
     }
@@ -217,7 +217,7 @@ class MigrationClustersTest {
         List<String> blocked = List.of("a", "b", "c", "d");
         blocked.forEach(index -> fake.settings.put(index, Map.of("index.blocks.write", "true")));
         fake.silent.addAll(List.of("a", "b", "c"));
-        fake.problem = Problem.BUSY;
+        fake.problem = FailureKind.BUSY;
         waits(SnapshotReason.Overloaded, () -> clusters.allowWrites(blocked));
         assertThat(fake.done).containsExactly("opens d");
     }

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** A Migration between two clusters, its Snapshots and Restores, and what else it uses, in virtual time. */
-class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> implements References {
+class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> implements MigrationReferences {
     final List<String> trace = new ArrayList<>();
     final SourceCluster source = new SourceCluster(clock, this::trace);
     final FakeElasticsearch target = new FakeElasticsearch(clock) {

@@ -12,7 +12,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
-import dev.shardwright.snapshot.verification.Tally;
+import dev.shardwright.snapshot.verification.DocumentCount;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashMap;
@@ -129,8 +129,8 @@ final class SimulatedChildren {
         world.wake();
     }
 
-    private static Tally tally(FakeIndex index) {
-        return new Tally(index.uuid, index.documents.size(), index.operations);
+    private static DocumentCount tally(FakeIndex index) {
+        return new DocumentCount(index.uuid, index.documents.size(), index.operations);
     }
 
     // ---- restores

@@ -6,7 +6,7 @@ import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.simulation.VirtualClock;
@@ -64,7 +64,7 @@ final class SourceCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions) {
+    public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
         lastList = clock.instant();
         writableThen = indices.values().stream()
                 .filter(FakeIndex::isWritable)
@@ -74,7 +74,7 @@ final class SourceCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<Map<String, IndexOperations>>> operations(List<String> names) {
+    public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
         for (String name : names) {
             Optional.ofNullable(indices.get(name))
                     .ifPresent(i -> counted.put(i, new Counted(clock.instant(), Map.copyOf(i.documents))));
@@ -83,7 +83,7 @@ final class SourceCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<WriteBlock>> blockWrites(String name) {
+    public Reply<Outcome<WriteBlock>> blockWrites(String name) {
         if (!isRecorded.test(name)) {
             wrongs.add("index " + name + " was blocked, and the status does not say so");
         }
@@ -91,7 +91,7 @@ final class SourceCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<Done>> allowWrites(String name) {
+    public Reply<Outcome<Done>> allowWrites(String name) {
         Optional.ofNullable(blockedByOthers.get(indices.get(name)))
                 .ifPresent(at -> wrongs.add("index " + name + " was unblocked, which others blocked at " + at));
         return super.allowWrites(name);

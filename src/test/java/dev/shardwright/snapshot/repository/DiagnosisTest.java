@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeComplaint;
+import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -81,15 +81,15 @@ class DiagnosisTest {
     void theNodeIsNamedWithTheCode() {
         String text = "RemoteTransportException[[es-2][10.0.0.2:9300][internal:admin/repository/verify]]; nested:"
                 + " AmazonS3Exception[Access Denied (Error Code: AccessDenied; Request ID: 4E)];";
-        Diagnosis diagnosis = Diagnosis.of(refusal(new NodeComplaint("id-2", Optional.of("es-2"), text)));
+        Diagnosis diagnosis = Diagnosis.of(refusal(new NodeError("id-2", Optional.of("es-2"), text)));
         assertThat(diagnosis.reason()).isEqualTo(SnapshotReason.AccessDenied);
         assertThat(diagnosis.message()).startsWith("node es-2: AccessDenied: ");
     }
 
     @Test
     void theOrderOfTheNodesMakesNoDifference() {
-        NodeComplaint one = new NodeComplaint("id-9", Optional.of("es-1"), "Access Denied (Request ID: 1)");
-        NodeComplaint two = new NodeComplaint("id-1", Optional.of("es-2"), "Access Denied (Request ID: 2)");
+        NodeError one = new NodeError("id-9", Optional.of("es-1"), "Access Denied (Request ID: 1)");
+        NodeError two = new NodeError("id-1", Optional.of("es-2"), "Access Denied (Request ID: 2)");
         assertThat(Diagnosis.of(refusal(one, two))).isEqualTo(Diagnosis.of(refusal(two, one)));
     }
 
@@ -114,7 +114,7 @@ class DiagnosisTest {
         assertThat(first).isEqualTo(second);
     }
 
-    private static ErrorResponse refusal(NodeComplaint... nodes) {
+    private static ErrorResponse refusal(NodeError... nodes) {
         return new ErrorResponse(500, "repository_verification_exception", "[r] [[..", List.of(), List.of(nodes));
     }
 }

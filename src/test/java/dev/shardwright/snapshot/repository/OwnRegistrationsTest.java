@@ -8,10 +8,10 @@ import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
@@ -40,15 +40,15 @@ class OwnRegistrationsTest {
         }
 
         @Override
-        public Reply<Verdict<Done>> putRepository(String name, String type, Map<String, String> settings) {
+        public Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
             sent.add("put");
-            return Reply.answer(new Verdict.Granted<>(new Done()));
+            return Reply.answer(new Outcome.Accepted<>(new Done()));
         }
 
         @Override
-        public Reply<Verdict<Done>> deleteRepository(String name) {
+        public Reply<Outcome<Done>> deleteRepository(String name) {
             sent.add("delete");
-            return Reply.answer(new Verdict.Granted<>(new Done()));
+            return Reply.answer(new Outcome.Accepted<>(new Done()));
         }
     }
 
@@ -108,8 +108,8 @@ class OwnRegistrationsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void nobodyAnswers(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void nobodyAnswers(FailureKind problem) {
         there = Reply.failure(problem, "no.");
         assertThat(all()).isEmpty();
     }

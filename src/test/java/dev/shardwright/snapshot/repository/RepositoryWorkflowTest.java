@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -86,8 +86,8 @@ class RepositoryWorkflowTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void silentClusterIsAskedAgainSoonAndTheReasonIsTold(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void silentClusterIsAskedAgainSoonAndTheReasonIsTold(FailureKind problem) {
         world.silent = "repository";
         world.problem = problem;
         world.pass();

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.SimulatedOperator;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class RepositoryWorld extends SimulatedRepository {
     /** The request that gets no answer. */
     String silent = "";
 
-    Problem problem = Problem.TIMED_OUT;
+    FailureKind problem = FailureKind.TIMED_OUT;
     /** The request that is refused. */
     String refused = "";
 
@@ -74,7 +74,7 @@ class RepositoryWorld extends SimulatedRepository {
     private static final class Cluster extends FakeElasticsearch {
         private RepositoryWorld world;
 
-        private <T> Reply<Verdict<T>> answer(String request, Supplier<Reply<Verdict<T>>> answer) {
+        private <T> Reply<Outcome<T>> answer(String request, Supplier<Reply<Outcome<T>>> answer) {
             world.requests.add(request);
             if (world.silent.equals(request)) {
                 return Reply.failure(world.problem, "no.");
@@ -89,7 +89,7 @@ class RepositoryWorld extends SimulatedRepository {
         }
 
         @Override
-        public Reply<Verdict<Done>> putRepository(String name, String type, Map<String, String> settings) {
+        public Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
             RepositoryInfo info = new RepositoryInfo(type, Optional.of("uuid"), settings);
             if (!OwnRegistrations.of(world.resource).include(name, info)) {
                 throw new AssertionError("the status does not say yet what is registered: " + settings);
@@ -101,17 +101,17 @@ class RepositoryWorld extends SimulatedRepository {
         }
 
         @Override
-        public Reply<Verdict<Done>> deleteRepository(String name) {
+        public Reply<Outcome<Done>> deleteRepository(String name) {
             return answer("deleteRepository", () -> super.deleteRepository(name));
         }
 
         @Override
-        public Reply<Verdict<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
+        public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
             return answer("newestSnapshots", () -> super.newestSnapshots(repository, most));
         }
 
         @Override
-        public Reply<Verdict<List<VerifiedNode>>> verifyRepository(String name) {
+        public Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
             Set<String> all = world.able == null ? world.members : world.able;
             List<VerifiedNode> verified =
                     all.stream().map(node -> new VerifiedNode(node, node)).toList();

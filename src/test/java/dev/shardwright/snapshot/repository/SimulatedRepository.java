@@ -26,7 +26,7 @@ import java.util.Set;
 
 /** A SnapshotRepository in virtual time, and what it refers to. */
 public class SimulatedRepository extends SimulatedResource<SnapshotRepository, SnapshotRepositoryStatus>
-        implements References {
+        implements RepositoryReferences {
     public static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
             "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 

@@ -8,7 +8,7 @@ import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -96,16 +96,16 @@ class CheckedCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions) {
+    public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
         listed.clear();
         indices.values().forEach(index -> listed.put(index.name, identity(index)));
         return super.indices(expressions);
     }
 
     @Override
-    public Reply<Verdict<Done>> startRestore(String repository, String name, NewRestore restore) {
+    public Reply<Outcome<Done>> startRestore(String repository, String name, NewRestore restore) {
         Map<String, FakeIndex> before = new TreeMap<>(indices);
-        Reply<Verdict<Done>> reply = super.startRestore(repository, name, restore);
+        Reply<Outcome<Done>> reply = super.startRestore(repository, name, restore);
         List<FakeIndex> restored = indices.values().stream()
                 .filter(index -> index != before.get(index.name))
                 .toList();
@@ -126,27 +126,27 @@ class CheckedCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
+    public Reply<Outcome<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
         require(name, CheckedCluster::isMade, "changed");
         return super.putSettings(name, settings);
     }
 
     @Override
-    public Reply<Verdict<Done>> close(String name) {
+    public Reply<Outcome<Done>> close(String name) {
         require(name, CheckedCluster::isReplaceable, "closed");
         return super.close(name);
     }
 
     @Override
-    public Reply<Verdict<Done>> open(String name) {
+    public Reply<Outcome<Done>> open(String name) {
         require(name, CheckedCluster::isReplaceable, "opened");
         return super.open(name);
     }
 
     @Override
-    public Reply<Verdict<Long>> count(String name) {
-        Reply<Verdict<Long>> reply = super.count(name);
-        if (reply instanceof Reply.Answer<Verdict<Long>>(Verdict.Granted<Long>(var documents))) {
+    public Reply<Outcome<Long>> count(String name) {
+        Reply<Outcome<Long>> reply = super.count(name);
+        if (reply instanceof Reply.Answer<Outcome<Long>>(Outcome.Accepted<Long>(var documents))) {
             indices.get(name)
                     .source
                     .ifPresent(
@@ -156,7 +156,7 @@ class CheckedCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Verdict<Documents>> documents(String name, List<DocumentKey> keys) {
+    public Reply<Outcome<Documents>> documents(String name, List<DocumentKey> keys) {
         Optional.ofNullable(indices.get(name))
                 .ifPresent(index -> index.source.ifPresent(s -> right.merge(
                         name, stored.get(s.index()).documents.equals(index.documents), Boolean::logicalAnd)));

@@ -7,7 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
@@ -37,7 +37,7 @@ class PreflightCheckTest {
         return PreflightCheck.of(restore.getSpec(), Scenes.PLACE, facts, counts);
     }
 
-    private static RestoreFacts on(RestoreFacts facts, Room room) {
+    private static RestoreFacts on(RestoreFacts facts, ClusterCapacity room) {
         return new RestoreFacts(
                 facts.snapshot(),
                 facts.bytes(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +52,8 @@ class RestoreDeletionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void withoutAnAnswerItStaysAndSaysWhy(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void withoutAnAnswerItStaysAndSaysWhy(FailureKind problem) {
         world.operator.problems = List.of(problem);
         world.operator.faults = 1;
         assertStays("no answer");

@@ -12,11 +12,11 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.NewRestore;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
@@ -186,8 +186,8 @@ class RestoreWorkflowTest {
         for (boolean isExternal : List.of(true, false)) {
             CheckedCluster cluster = new CheckedCluster() {
                 @Override
-                public Reply<Room> capacity() {
-                    return Reply.failure(Problem.MALFORMED, "a part is missing.");
+                public Reply<ClusterCapacity> capacity() {
+                    return Reply.failure(FailureKind.MALFORMED, "a part is missing.");
                 }
             };
             RestoreWorld world = world(cluster, "dryRun: true");
@@ -335,7 +335,7 @@ class RestoreWorkflowTest {
             private int looks;
 
             @Override
-            public Reply<Verdict<List<IndexDetails>>> indices(List<String> expressions) {
+            public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
                 if (++looks == 2) {
                     FakeIndex foreign = new FakeIndex("a", "foreign", 1, Map.of());
                     foreign.open = false;
@@ -365,8 +365,8 @@ class RestoreWorkflowTest {
     void indicesThatAreDeletedAtOnceAreNotRestoredAgain() {
         RestoreWorld world = world(new CheckedCluster() {
             @Override
-            public Reply<Verdict<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
-                Reply<Verdict<Done>> reply = super.startRestore(repository, snapshot, restore);
+            public Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
+                Reply<Outcome<Done>> reply = super.startRestore(repository, snapshot, restore);
                 indices.clear();
                 return reply;
             }
@@ -425,7 +425,7 @@ class RestoreWorkflowTest {
             private int left = times;
 
             @Override
-            public Reply<Verdict<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
+            public Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
                 return left-- > 0 ? refused(500, type, reason) : super.startRestore(repository, snapshot, restore);
             }
         };
@@ -460,9 +460,9 @@ class RestoreWorkflowTest {
         RestoreWorld world = world(
                 new CheckedCluster() {
                     @Override
-                    public Reply<Verdict<Done>> close(String index) {
+                    public Reply<Outcome<Done>> close(String index) {
                         change("closes " + index);
-                        return Reply.answer(new Verdict.Granted<>(new Done()));
+                        return Reply.answer(new Outcome.Accepted<>(new Done()));
                     }
                 },
                 "conflict: Overwrite");
@@ -476,7 +476,7 @@ class RestoreWorkflowTest {
     void settingsThatAreRefusedCostTimeAndNothingElse() {
         RestoreWorld world = world(new CheckedCluster() {
             @Override
-            public Reply<Verdict<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
+            public Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
                 return refused(400, "illegal_argument_exception", "no");
             }
         });
@@ -487,7 +487,7 @@ class RestoreWorkflowTest {
     void whatCannotBePutBackIsTriedAgain() {
         RestoreWorld world = world(new CheckedCluster() {
             @Override
-            public Reply<Verdict<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
+            public Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
                 return settings.containsValue(Optional.of("1"))
                         ? refused(400, "illegal", "no")
                         : super.putSettings(index, settings);

@@ -18,7 +18,7 @@ import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;
-import dev.shardwright.snapshot.verification.Tally;
+import dev.shardwright.snapshot.verification.DocumentCount;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A Restore, its cluster, and what it refers to, in virtual time. One shard is copied after another. */
-class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements References {
+class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements RestoreReferences {
     static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(Views.SITE);
     private static final ClusterEndpoint OTHER = new ClusterEndpoint("ns/other", Views.SITE.target());
 
@@ -78,7 +78,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
             cluster.stored.put(name, index);
             expected.put(
                     name,
-                    IndexCount.exactly(new Tally(index.uuid, documents, documents))
+                    IndexCount.exactly(new DocumentCount(index.uuid, documents, documents))
                             .remembering(index.documents.values().stream()
                                     .map(Sample::of)
                                     .toList()));

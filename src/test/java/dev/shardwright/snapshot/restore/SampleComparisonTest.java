@@ -7,7 +7,7 @@ import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;
@@ -30,15 +30,15 @@ class SampleComparisonTest {
         return new Document(KEY, seqNo, term, content.repeat(32));
     }
 
-    private static SampleComparison compare(IndexCount should, Verdict<Documents> found) {
+    private static SampleComparison compare(IndexCount should, Outcome<Documents> found) {
         return SampleComparison.of(
                 Map.of("a", "r-a"),
                 new Counts("s", List.of(), Map.of("a", should)),
                 found == null ? Map.of() : Map.of("r-a", found));
     }
 
-    private static Verdict<Documents> read(Document... found) {
-        return new Verdict.Granted<>(new Documents(List.of(found), found.length == 0 ? List.of(KEY) : List.of()));
+    private static Outcome<Documents> read(Document... found) {
+        return new Outcome.Accepted<>(new Documents(List.of(found), found.length == 0 ? List.of(KEY) : List.of()));
     }
 
     static Stream<Arguments> cases() {
@@ -58,7 +58,7 @@ class SampleComparisonTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void aDocumentIsComparedUnlessItWasWrittenAgain(
-            String name, IndexCount should, Verdict<Documents> found, int compared, String words) {
+            String name, IndexCount should, Outcome<Documents> found, int compared, String words) {
         SampleComparison comparison = compare(should.remembering(List.of(Sample.of(DOCUMENT))), found);
         assertThat(comparison.compared()).isEqualTo(compared);
         assertThat(comparison.unknown()).isEmpty();
@@ -76,7 +76,7 @@ class SampleComparisonTest {
     void whatCouldNotBeReadIsUnknown() {
         IndexCount should = EXACT.remembering(List.of(Sample.of(DOCUMENT)));
         assertThat(compare(should, null).unknown()).hasSize(1);
-        assertThat(compare(should, new Verdict.Refused<>(new ErrorResponse(400, "closed", "why", List.of(), List.of())))
+        assertThat(compare(should, new Outcome.Refused<>(new ErrorResponse(400, "closed", "why", List.of(), List.of())))
                         .unknown())
                 .singleElement()
                 .satisfies(m -> assertThat(m.message()).isEqualTo("closed: why"));

@@ -7,8 +7,8 @@ import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Room;
-import dev.shardwright.elasticsearch.Room.Watermark;
+import dev.shardwright.elasticsearch.ClusterCapacity;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.SnapshotInfo;
@@ -20,7 +20,7 @@ import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;
-import dev.shardwright.snapshot.verification.Tally;
+import dev.shardwright.snapshot.verification.DocumentCount;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -80,8 +80,8 @@ final class Scenes {
         return new IndexCount("x", 1, documents, documents, documents, documents, null, null);
     }
 
-    static Tally tally(String uuid, long documents) {
-        return new Tally(uuid, documents, documents);
+    static DocumentCount tally(String uuid, long documents) {
+        return new DocumentCount(uuid, documents, documents);
     }
 
     static IndexShards.Copy copy(ShardCopy.State state, String reason, String allocation) {
@@ -121,8 +121,8 @@ final class Scenes {
                 Optional.of("basic"));
     }
 
-    static Room room(long free, long shards, String allocation) {
-        return new Room(
+    static ClusterCapacity room(long free, long shards, String allocation) {
+        return new ClusterCapacity(
                 List.of(new NodeDisk("n1", free, free)),
                 new Watermark.None(),
                 new Watermark.None(),

@@ -28,7 +28,7 @@ class SettingsChangeTest {
         return new SettingsChange(
                 Map.of("a", new RestoredIndex(identity, Map.of("index.number_of_replicas", "0"))),
                 Map.of(),
-                SettingsChange.Care.SkipBlocked);
+                SettingsChange.Scope.SkipBlocked);
     }
 
     @Test
@@ -53,7 +53,7 @@ class SettingsChangeTest {
     @Test
     void whatWasNotSetIsTakenAwayAgain() {
         index.settings.putAll(Map.of("index.number_of_replicas", "0", "index.refresh_interval", "-1"));
-        new SettingsChange(Map.of("a", new RestoredIndex(MINE, Scenes.originals())), Map.of(), SettingsChange.Care.All)
+        new SettingsChange(Map.of("a", new RestoredIndex(MINE, Scenes.originals())), Map.of(), SettingsChange.Scope.All)
                 .apply(calls);
         assertThat(index.settings).isEqualTo(Map.of("index.number_of_replicas", "1"));
     }

@@ -7,11 +7,11 @@ import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexApi.Deletion;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.workflow.WaitingException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -191,7 +191,7 @@ class DrillIndicesTest {
                 getClass().getClassLoader(), new Class<?>[] {DataApi.class}, (proxy, method, arguments) -> {
                     Reply<?> reply = answer(method.getName(), arguments);
                     return method.getName().equals(silent)
-                            ? Reply.failure(Problem.TIMED_OUT, "no answer within 5 s")
+                            ? Reply.failure(FailureKind.TIMED_OUT, "no answer within 5 s")
                             : reply;
                 });
     }
@@ -211,12 +211,12 @@ class DrillIndicesTest {
         };
     }
 
-    private Reply<Verdict<Deletion>> deleted(String what) {
+    private Reply<Outcome<Deletion>> deleted(String what) {
         deleted.add(what);
         return granted(Deletion.DELETED);
     }
 
-    private static <T> Reply<Verdict<T>> granted(T value) {
-        return Reply.answer(new Verdict.Granted<>(value));
+    private static <T> Reply<Outcome<T>> granted(T value) {
+        return Reply.answer(new Outcome.Accepted<>(value));
     }
 }

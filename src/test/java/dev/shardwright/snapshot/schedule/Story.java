@@ -15,7 +15,7 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexApi.Deletion;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardRecovery;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -373,7 +373,7 @@ final class Story extends ScheduleWorld {
         private Story story;
 
         @Override
-        public Reply<Verdict<Done>> deleteSnapshot(String repository, String name) {
+        public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
             Snapshot gone = story.scene.snapshots.stream()
                     .filter(s -> name(s).equals(name))
                     .findFirst()
@@ -386,7 +386,7 @@ final class Story extends ScheduleWorld {
         }
 
         @Override
-        public Reply<Verdict<Deletion>> deleteIndex(String name) {
+        public Reply<Outcome<Deletion>> deleteIndex(String name) {
             assertThat(name).as("seed %s", story.seed).startsWith("drill-");
             assertThat(story.scene.restores.stream().filter(r -> name.endsWith(name(r))))
                     .as("the drill goes on, seed %s", story.seed)

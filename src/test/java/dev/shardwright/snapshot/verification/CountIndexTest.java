@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import java.util.ArrayList;
@@ -26,27 +26,27 @@ class CountIndexTest {
 
     private final class Fake extends FakeElasticsearch {
         @Override
-        public Reply<Verdict<Done>> refresh(String index) {
+        public Reply<Outcome<Done>> refresh(String index) {
             return reply("refresh " + index, new Done());
         }
 
         @Override
-        public Reply<Verdict<Long>> count(String index) {
+        public Reply<Outcome<Long>> count(String index) {
             return reply("count " + index, 10L);
         }
 
         @Override
-        public Reply<Verdict<Map<String, IndexOperations>>> operations(List<String> indices) {
+        public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices) {
             String index = indices.getFirst();
             return reply("operations " + index, Map.of(index, new IndexOperations("u", 2, 12)));
         }
 
         @SuppressWarnings("unchecked")
-        private <T> Reply<Verdict<T>> reply(String call, T value) {
+        private <T> Reply<Outcome<T>> reply(String call, T value) {
             asked.add(call);
             return instead.containsKey(call)
-                    ? (Reply<Verdict<T>>) instead.get(call)
-                    : Reply.answer(new Verdict.Granted<>(value));
+                    ? (Reply<Outcome<T>>) instead.get(call)
+                    : Reply.answer(new Outcome.Accepted<>(value));
         }
     }
 
@@ -55,16 +55,16 @@ class CountIndexTest {
     }
 
     private static Reply<?> refused() {
-        return Reply.answer(new Verdict.Refused<>(
+        return Reply.answer(new Outcome.Refused<>(
                 new ErrorResponse(404, "index_not_found_exception", "no such index [a]", List.of(), List.of())));
     }
 
     @Test
     void whatWasWrittenIsReadOnTheOuterSide() {
-        assertThat(run(Moment.Before).asOptional()).contains(new Counted.Of(new Tally("u", 10, 12)));
+        assertThat(run(Moment.Before).asOptional()).contains(new Counted.Of(new DocumentCount("u", 10, 12)));
         assertThat(asked).containsExactly("operations a", "refresh a", "count a");
         asked.clear();
-        assertThat(run(Moment.After).asOptional()).contains(new Counted.Of(new Tally("u", 10, 12)));
+        assertThat(run(Moment.After).asOptional()).contains(new Counted.Of(new DocumentCount("u", 10, 12)));
         assertThat(asked).containsExactly("operations a", "refresh a", "count a", "operations a");
     }
 
@@ -83,8 +83,8 @@ class CountIndexTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void withoutAnAnswerThereIsNoResult(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void withoutAnAnswerThereIsNoResult(FailureKind problem) {
         for (Moment moment : Moment.values()) {
             for (String call : List.of("operations a", "refresh a", "count a")) {
                 instead.clear();
@@ -99,12 +99,12 @@ class CountIndexTest {
     void anIndexWithoutAllOfItsShardsIsNotWaitedFor(int primaries) {
         instead.put(
                 "operations a",
-                Reply.answer(new Verdict.Granted<>(Map.of("a", new IndexOperations("u", primaries, 12)))));
+                Reply.answer(new Outcome.Accepted<>(Map.of("a", new IndexOperations("u", primaries, 12)))));
         Counted not = new Counted.Not("at least one primary shard is missing");
         assertThat(run(Moment.Before).asOptional()).contains(not);
         assertThat(run(Moment.After).asOptional()).contains(not);
         assertThat(asked).doesNotContain("count a");
-        instead.put("operations a", Reply.answer(new Verdict.Granted<>(Map.of())));
+        instead.put("operations a", Reply.answer(new Outcome.Accepted<>(Map.of())));
         assertThat(run(Moment.Before).asOptional()).contains(not);
     }
 }

@@ -20,7 +20,7 @@ class IndexCountTest {
     })
     void theNumberLiesBetweenWhatBothCountsAllow(long before, long after, long between, long lowest, long highest) {
         IndexCount count =
-                IndexCount.before(2, new Tally("u", before, 1000)).after(new Tally("u", after, 1000 + between));
+                IndexCount.before(2, new DocumentCount("u", before, 1000)).after(new DocumentCount("u", after, 1000 + between));
         assertThat(count.isCounted()).isTrue();
         assertThat(count.lowest()).isEqualTo(lowest);
         assertThat(count.highest()).isEqualTo(highest);
@@ -32,7 +32,7 @@ class IndexCountTest {
         Chance chance = new Chance(7);
         for (int story = 0; story < 20_000; story++) {
             long documents = chance.between(0, 6);
-            IndexCount before = IndexCount.before(1, new Tally("u", documents, 50));
+            IndexCount before = IndexCount.before(1, new DocumentCount("u", documents, 50));
             int operations = chance.between(0, 8);
             int moment = chance.between(0, operations);
             long taken = documents;
@@ -40,7 +40,7 @@ class IndexCountTest {
                 documents = Math.max(0, documents + chance.between(-1, 1));
                 taken = i < moment ? documents : taken;
             }
-            IndexCount count = before.after(new Tally("u", documents, 50 + operations));
+            IndexCount count = before.after(new DocumentCount("u", documents, 50 + operations));
             assertThat(taken).isBetween(count.lowest(), count.highest());
         }
     }
@@ -53,7 +53,7 @@ class IndexCountTest {
         "u,  99, 1000, contradict each other,               fewer documents though nothing was deleted",
     })
     void whatCannotBeIsNotCounted(String uuid, long after, long operations, String why, String name) {
-        IndexCount count = IndexCount.before(1, new Tally("u", 100, 1000)).after(new Tally(uuid, after, operations));
+        IndexCount count = IndexCount.before(1, new DocumentCount("u", 100, 1000)).after(new DocumentCount(uuid, after, operations));
         assertThat(count.isCounted()).isFalse();
         assertThat(count.uncounted()).contains(why);
         assertThat(count.lowest()).isNull();
@@ -62,7 +62,7 @@ class IndexCountTest {
     @Test
     void whatWasNotCountedBeforeIsNotAfter() {
         IndexCount closed = IndexCount.uncounted("it is closed");
-        assertThat(closed.after(new Tally("u", 1, 1))).isEqualTo(closed);
-        assertThat(IndexCount.before(1, new Tally("u", 1, 1)).isCounted()).isFalse();
+        assertThat(closed.after(new DocumentCount("u", 1, 1))).isEqualTo(closed);
+        assertThat(IndexCount.before(1, new DocumentCount("u", 1, 1)).isCounted()).isFalse();
     }
 }

@@ -6,9 +6,9 @@ import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
+import dev.shardwright.elasticsearch.Outcome;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.lang.reflect.Proxy;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SampleTest {
-    private static DataApi drawing(Function<String, Reply<Verdict<List<Document>>>> sample) {
+    private static DataApi drawing(Function<String, Reply<Outcome<List<Document>>>> sample) {
         return (DataApi) Proxy.newProxyInstance(
                 SampleTest.class.getClassLoader(), new Class<?>[] {DataApi.class}, (proxy, method, args) -> {
                     assertThat(method.getName()).isEqualTo("sample");
@@ -45,7 +45,7 @@ class SampleTest {
     @Test
     void documentsAreRememberedByHalfOfTheirHash() {
         DataApi api =
-                drawing(index -> Reply.answer(new Verdict.Granted<>(List.of(document("1"), document("x".repeat(65))))));
+                drawing(index -> Reply.answer(new Outcome.Accepted<>(List.of(document("1"), document("x".repeat(65))))));
         assertThat(Sample.read(api, "a", 2).asOptional().orElseThrow())
                 .contains(List.of(new Sample("1", null, 7, 2, "0123456789abcdef0123456789abcdef")));
     }
@@ -53,10 +53,10 @@ class SampleTest {
     @Test
     void anIndexThatGivesNoneAwayIsNotInTheAnswer() {
         ErrorResponse why = new ErrorResponse(400, "x", "y", List.of(), List.of());
-        assertThat(Sample.read(drawing(index -> Reply.answer(new Verdict.Refused<>(why))), "a", 2))
+        assertThat(Sample.read(drawing(index -> Reply.answer(new Outcome.Refused<>(why))), "a", 2))
                 .isEqualTo(Reply.answer(Optional.empty()));
-        assertThat(Sample.read(drawing(index -> Reply.failure(Problem.TIMED_OUT, "no answer")), "a", 2))
-                .isEqualTo(Reply.failure(Problem.TIMED_OUT, "no answer"));
+        assertThat(Sample.read(drawing(index -> Reply.failure(FailureKind.TIMED_OUT, "no answer")), "a", 2))
+                .isEqualTo(Reply.failure(FailureKind.TIMED_OUT, "no answer"));
     }
 
     @Test
@@ -69,7 +69,7 @@ class SampleTest {
                     new BigInteger(300, chance).toString(36), null, i, 1, new BigInteger(128, chance).toString(16));
             indices.put(
                     "logs-of-a-service-%05d".formatted(i),
-                    IndexCount.exactly(new Tally(uuid, i, i)).remembering(List.of(sample)));
+                    IndexCount.exactly(new DocumentCount(uuid, i, i)).remembering(List.of(sample)));
         }
         Counts counts = new Counts("s", List.of("logs*"), indices);
         ConfigMap map = CountsFile.of(new ObjectMeta(), counts);

@@ -1,0 +1,114 @@
+package dev.shardwright.cluster.security;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.cluster.security.UserManager.InvalidCredentialsException;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ownership;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps existing credentials and creates missing ones. Only this class creates random values. There is one instance for
+ * each cluster, which stores the results of certificate checks.
+ */
+public final class CredentialsManager {
+    private final CertificateChecks checks = new CertificateChecks();
+
+    /**
+     * The credentials of a cluster.
+     *
+     * @param stored the stored Secrets, by name. Those that do not belong to the cluster are neither used nor replaced
+     * @param userSecrets the Secrets in the spec
+     * @param repositories what the repositories of the cluster need
+     * @param kibanas the Kibanas of the cluster
+     * @param running the versions with which nodes run or will be started, in addition to that in the spec
+     * @param loaded the serial numbers (lower-case hexadecimal) of the certificates that each running node has loaded,
+     *     none for a node that did not report them; empty if nothing is known. Used only while certificate authorities
+     *     are being replaced
+     * @param reload whether the operator may let running nodes reload changed secure settings
+     */
+    public Credentials reconcile(
+            ElasticCluster cluster,
+            Function<String, Optional<Secret>> stored,
+            Function<String, Optional<Secret>> userSecrets,
+            RepositoryNeeds repositories,
+            List<Kibana> kibanas,
+            Set<String> running,
+            Optional<Map<String, Set<String>>> loaded,
+            boolean reload,
+            Instant now) {
+        String name = cluster.getMetadata().getName();
+        Function<String, Optional<Secret>> existing =
+                secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
+        CertificateManager.Result certificates =
+                new CertificateManager(cluster, existing, userSecrets, checks, now).reconcile(loaded);
+        SecureSettings secure = SecureSettings.merge(
+                cluster, existing.apply(Names.secureSettings(name)), userSecrets, repositories.keystore(), reload, now);
+        List<Problem> problems = new ArrayList<>(certificates.problems());
+        problems.addAll(secure.problems());
+        List<Problem> warnings = new ArrayList<>(certificates.warnings());
+        warnings.addAll(secure.warnings());
+
+        List<Secret> secrets = new ArrayList<>(certificates.secrets());
+        secure.secret().ifPresent(secrets::add);
+        UserManager users = new UserManager(cluster, existing, userSecrets, repositories.any(), kibanas);
+        Secret elastic = users.generated(Names.elasticUser(name), "elastic");
+        Secret operator = users.generated(Names.operatorUser(name), Credentials.OPERATOR_USER);
+        Optional<Secret> probe = users.probe(running);
+        secrets.add(elastic);
+        secrets.add(operator);
+        probe.ifPresent(secrets::add);
+        try {
+            secrets.add(users.fileRealm(elastic, operator, probe));
+        } catch (InvalidCredentialsException e) {
+            problems.add(new Problem(ConditionReason.InvalidSpec, e.getMessage()));
+        }
+        problems.addAll(taken(cluster, stored, secrets));
+        return new Credentials(
+                List.copyOf(secrets),
+                SecretData.text(Optional.of(operator), "password").orElseThrow(),
+                certificates.trusted(),
+                certificates.pinned(),
+                secure.generation(),
+                secure.change(),
+                certificates.statuses(),
+                certificates.rotating(),
+                List.copyOf(problems),
+                List.copyOf(warnings));
+    }
+
+    /**
+     * Existing Secrets that have the operator's names but do not belong to the cluster: one flaw for those that an
+     * earlier resource may have created, and one for the others.
+     */
+    private static List<Problem> taken(
+            ElasticCluster cluster, Function<String, Optional<Secret>> stored, List<Secret> wanted) {
+        String name = cluster.getMetadata().getName();
+        Map<Boolean, String> names = Stream.concat(
+                        Stream.of(Names.authorities(name)),
+                        wanted.stream().map(s -> s.getMetadata().getName()))
+                .distinct()
+                .flatMap(secret -> stored.apply(secret).stream())
+                .filter(s -> !Ownership.isOurs(cluster, s) && !Ownership.byEarlier(cluster, s))
+                .collect(Collectors.groupingBy(
+                        s -> Ownership.orphaned(cluster, s),
+                        Collectors.mapping(s -> s.getMetadata().getName(), Collectors.joining(", "))));
+        return names.entrySet().stream()
+                .map(e -> new Problem(
+                        ConditionReason.NameTaken, Ownership.whyTaken(cluster, "Secret " + e.getValue(), e.getKey())))
+                .toList();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.shardwright.kibana.plan;
+
+import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether Kibana can be upgraded. The new version changes the saved objects, and only a snapshot can undo this. So
+ * one is taken first, if the cluster has a repository for it.
+ */
+public sealed interface UpgradeSnapshotRule {
+    /** There is a snapshot, or no repository. */
+    record Proceed() implements UpgradeSnapshotRule {}
+
+    /** A Snapshot must be created in this repository. */
+    record Take(String repository) implements UpgradeSnapshotRule {}
+
+    /** Kibana keeps its version. */
+    record Hold(Finding why) implements UpgradeSnapshotRule {}
+
+    /**
+     * The decision.
+     *
+     * @param taken the Snapshot, if it exists
+     * @param repositories the repositories of the cluster, the oldest first
+     */
+    static UpgradeSnapshotRule decide(String name, Optional<Snapshot> taken, List<SnapshotRepository> repositories) {
+        if (taken.isPresent()) {
+            return of(name, taken.get());
+        }
+        List<SnapshotRepository> writable =
+                repositories.stream().filter(r -> !r.getSpec().readOnly()).toList();
+        if (writable.isEmpty()) {
+            return new Proceed();
+        }
+        return writable.stream()
+                .filter(r -> Conditions.isTrue(r, "Ready"))
+                .findFirst()
+                .<UpgradeSnapshotRule>map(r -> new Take(r.getMetadata().getName()))
+                .orElseGet(() -> failed("SnapshotRepository "
+                        + writable.getFirst().getMetadata().getName() + " is not ready"
+                        + Conditions.find(writable.getFirst(), "Ready")
+                                .map(c -> " (" + c.getMessage() + ")")
+                                .orElse("")
+                        + ", so the saved objects of Kibana cannot be saved before the upgrade. Correct it"));
+    }
+
+    private static UpgradeSnapshotRule of(String name, Snapshot snapshot) {
+        Optional<Condition> succeeded = Conditions.find(snapshot, "Succeeded");
+        return switch (succeeded.map(Condition::getStatus).orElse("Unknown")) {
+            case "True" -> new Proceed();
+            case "False" ->
+                failed("Snapshot " + name + ", which saves the saved objects of Kibana before the upgrade, failed: "
+                        + succeeded.get().getMessage() + ". To try again, delete this Snapshot");
+            default ->
+                new Hold(new Finding(
+                        KibanaReason.TakingSnapshot,
+                        "Snapshot " + name + " saves the saved objects of Kibana before the upgrade"
+                                + succeeded.map(c -> ": " + c.getMessage()).orElse("")));
+        };
+    }
+
+    private static UpgradeSnapshotRule failed(String message) {
+        return new Hold(new Finding(
+                KibanaReason.SnapshotFailed,
+                message + ", or set snapshotBeforeUpgrade: false to upgrade without a Snapshot"));
+    }
+}

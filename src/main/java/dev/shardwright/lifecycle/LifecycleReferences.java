@@ -1,0 +1,24 @@
+package dev.shardwright.lifecycle;
+
+import dev.shardwright.api.lifecycle.DeletedIndex;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import java.util.Optional;
+
+/** What an IndexLifecycle needs from Kubernetes. */
+interface LifecycleReferences {
+    /** The cluster with the indices. */
+    ClusterResolver.Lookup cluster(IndexLifecycle lifecycle);
+
+    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
+    boolean mayNotKnowCluster(IndexLifecycle lifecycle);
+
+    /** The change of the cluster's nodes that is in progress; empty if there is none. */
+    Optional<String> changing(IndexLifecycle lifecycle);
+
+    /** The snapshot that must have an index before it is deleted, by the answer of the API server. */
+    SnapshotLookup requiredSnapshot(IndexLifecycle lifecycle);
+
+    /** Writes an event about a deletion. If this is repeated, there is still only one event. */
+    void reportDeletion(IndexLifecycle lifecycle, String uuid, DeletedIndex index);
+}

@@ -1,0 +1,62 @@
+package dev.shardwright.lifecycle;
+
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.snapshot.repository.Registration;
+import dev.shardwright.snapshot.verification.Counts;
+import java.util.Optional;
+
+/** The snapshot that must have an index before it is deleted. */
+sealed interface SnapshotLookup {
+    /**
+     * The newest successful snapshot of the schedule.
+     *
+     * @param repository the name of its repository in Elasticsearch
+     * @param counts the number of documents of each index in it
+     */
+    record Found(Snapshot snapshot, String repository, Counts counts) implements SnapshotLookup {
+        String name() {
+            return snapshot.getMetadata().getName();
+        }
+    }
+
+    /**
+     * There is none that can be used.
+     *
+     * @param why the reason, and what to do
+     */
+    record Missing(String why) implements SnapshotLookup {}
+
+    /**
+     * Checks the newest successful snapshot of a schedule.
+     *
+     * @param repository its SnapshotRepository, if it exists
+     * @param counts its counts, if they are complete
+     */
+    static SnapshotLookup of(
+            IndexLifecycle lifecycle,
+            Optional<Snapshot> newest,
+            Optional<SnapshotRepository> repository,
+            Optional<Counts> counts) {
+        String schedule =
+                "SnapshotSchedule " + lifecycle.getSpec().requireSnapshot().scheduleName();
+        if (newest.isEmpty()) {
+            return new Missing(schedule + " has no successful snapshot: see its status, or create it");
+        }
+        String name = newest.get().getMetadata().getName();
+        if (repository.isEmpty()) {
+            return new Missing("the SnapshotRepository of Snapshot " + name + " does not exist: create it again");
+        }
+        if (!lifecycle.getSpec().sharesClusterWith(repository.get().getSpec())) {
+            return new Missing(schedule + " takes snapshots of another cluster: correct requireSnapshot.scheduleName");
+        }
+        return RepositoryReadiness.blocker(repository.get())
+                .<SnapshotLookup>map(Missing::new)
+                .orElseGet(() -> counts.<SnapshotLookup>map(
+                                known -> new Found(newest.get(), Registration.name(repository.get()), known))
+                        .orElseGet(() -> new Missing("the document counts of Snapshot " + name
+                                + " are missing: wait for the next snapshot")));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.shardwright.snapshot.backup;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.workflow.WaitingException;
+import java.time.Duration;
+import java.time.Instant;
+
+/** The conditions for the start of a snapshot. Each check throws a WaitingException if its condition is not met. */
+record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
+    /**
+     * After this time, the snapshot starts although nodes are restarted or removed: an old backup is worse than a slow
+     * snapshot.
+     */
+    private static final Duration MAX_WAIT = Duration.ofMinutes(15);
+
+    SnapshotRepository repository() {
+        String name = snapshot.getSpec().repositoryRef().name();
+        return references
+                .repository(snapshot)
+                .orElseThrow(() -> new WaitingException(
+                        SnapshotReason.RepositoryMissing,
+                        "there is no SnapshotRepository " + name + " in this namespace: create it"));
+    }
+
+    void check() {
+        SnapshotRepository repository = repository();
+        if (references.cluster(snapshot) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
+            throw new WaitingException(reason, message);
+        }
+        if (repository.getSpec().readOnly()) {
+            throw new WaitingException(
+                    SnapshotReason.RepositoryReadOnly,
+                    "SnapshotRepository " + repository.getMetadata().getName()
+                            + " is read-only: use one that is not read-only");
+        }
+        RepositoryReadiness.blocker(repository).ifPresent(why -> {
+            throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
+        });
+    }
+
+    /** Checks that no node is being restarted or removed. */
+    void checkNodes(Instant now) {
+        Instant created = Timestamps.created(snapshot);
+        references
+                .changing(snapshot)
+                .filter(why -> now.isBefore(created.plus(MAX_WAIT)))
+                .ifPresent(why -> {
+                    throw new WaitingException(SnapshotReason.ClusterChanging, why);
+                });
+    }
+}

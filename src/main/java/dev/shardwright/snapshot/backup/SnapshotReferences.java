@@ -1,0 +1,31 @@
+package dev.shardwright.snapshot.backup;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.snapshot.verification.Counts;
+import java.util.Optional;
+
+/** The objects that a Snapshot refers to, in their current state. */
+interface SnapshotReferences {
+    /** The SnapshotRepository in the spec; empty if it does not exist. */
+    Optional<SnapshotRepository> repository(Snapshot snapshot);
+
+    /** The cluster of the repository. */
+    ClusterResolver.Lookup cluster(Snapshot snapshot);
+
+    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
+    boolean mayNotKnowCluster(Snapshot snapshot);
+
+    /** Whether that cluster exists in the API server, but was not reconciled by this operator yet. */
+    boolean isClusterUnseen(Snapshot snapshot);
+
+    /** The UUID of the cluster; empty if it is not known. */
+    Optional<String> clusterUuid(Snapshot snapshot);
+
+    /** The change of the cluster's nodes that would disturb a snapshot; empty if there is none. */
+    Optional<String> changing(Snapshot snapshot);
+
+    /** The counts from before the snapshot; empty if there are none. */
+    Optional<Counts> counts(Snapshot snapshot);
+}

@@ -1,0 +1,59 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.elasticsearch.repository.ClientCredentials;
+import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.kubernetes.NamedSecrets;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.workflow.FailedException;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Optional;
+
+/** What must be true before the operator sends requests about a repository to its cluster. */
+record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferences references) {
+    /** Throws a FailedException with the first problem. */
+    void check() {
+        require(SnapshotReason.InvalidSpec, Registration.problem(repository));
+        require(SnapshotReason.NameTaken, RepositoryConflicts.nameConflict(repository, references.all()));
+        require(SnapshotReason.RoleConflict, RoleConflict.of(repository, references.all()));
+        require(SnapshotReason.SecretMissing, missingCredentials());
+        if (references.cluster(repository) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
+            throw new FailedException(reason, message);
+        }
+        if (mustBeOnlyWriter(repository)) {
+            require(SnapshotReason.SecondWriter, RepositoryConflicts.other(repository, references.all()));
+        }
+    }
+
+    /** Whether no other cluster may write to the storage location. */
+    static boolean mustBeOnlyWriter(SnapshotRepository repository) {
+        return !repository.getSpec().readOnly() && !repository.getSpec().allowSecondWriter();
+    }
+
+    /** The operator adds credentials only to the keystores of ElasticClusters. */
+    private Optional<String> missingCredentials() {
+        return RepositoryTypes.of(repository.getSpec())
+                .credentials(repository)
+                .filter(credentials -> repository.getSpec().clusterRef() != null)
+                .flatMap(this::problem);
+    }
+
+    private Optional<String> problem(ClientCredentials credentials) {
+        Optional<Secret> secret = references.credentials(repository);
+        if (secret.isEmpty()) {
+            return Optional.of(credentials.field() + ": there is no Secret " + credentials.secretName()
+                    + " in this namespace that a user created. Create it. Secrets that the operator created cannot be"
+                    + " used");
+        }
+        return RepositoryTypes.of(repository.getSpec())
+                .problem(NamedSecrets.text(secret.get()))
+                .map(why -> credentials.field() + ": Secret " + credentials.secretName() + " " + why);
+    }
+
+    private static void require(SnapshotReason reason, Optional<String> problem) {
+        problem.ifPresent(message -> {
+            throw new FailedException(reason, message);
+        });
+    }
+}

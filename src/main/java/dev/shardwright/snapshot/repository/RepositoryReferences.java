@@ -1,0 +1,34 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+
+/** The objects that a SnapshotRepository depends on, in their current state. */
+interface RepositoryReferences {
+    ClusterResolver.Lookup cluster(SnapshotRepository repository);
+
+    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
+    boolean mayNotKnowCluster(SnapshotRepository repository);
+
+    /** Whether that cluster exists in the API server, but was not reconciled by this operator yet. */
+    boolean isClusterUnseen(SnapshotRepository repository);
+
+    /** The UUID of the cluster; empty if it is not known. */
+    Optional<String> clusterUuid(SnapshotRepository repository);
+
+    /** The names of the nodes that must verify the repository; empty if they are not known. */
+    Set<String> members(SnapshotRepository repository);
+
+    /** Which nodes of that cluster will be restarted or removed, for messages; empty if there are none. */
+    Optional<String> changing(SnapshotRepository repository);
+
+    /** The Secret with the credentials, if it exists and was created by a user. */
+    Optional<Secret> credentials(SnapshotRepository repository);
+
+    /** All SnapshotRepositories in all namespaces. */
+    Collection<SnapshotRepository> all();
+}

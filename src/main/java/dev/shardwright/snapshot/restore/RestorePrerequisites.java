@@ -1,0 +1,89 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.snapshot.repository.Registration;
+import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.workflow.FailedException;
+import dev.shardwright.workflow.WaitingException;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Optional;
+
+/** The objects that must exist and be ready before a restore can start. */
+record RestorePrerequisites(Restore restore, RestoreReferences references) {
+    /**
+     * The snapshot and the cluster of the restore.
+     *
+     * @throws WaitingException if something is missing or not ready
+     * @throws FailedException if the Snapshot has failed
+     */
+    Place place() {
+        Optional<Snapshot> snapshot = references.snapshot(restore);
+        if (restore.getSpec().snapshotRef() != null) {
+            checkSnapshot(snapshot);
+        }
+        SnapshotRepository repository = repository(snapshot);
+        Place place = Place.of(
+                repository.getSpec(),
+                Registration.name(repository),
+                Optional.ofNullable(restore.getSpec().snapshot())
+                        .orElseGet(() -> snapshot.orElseThrow().getStatus().snapshot()));
+        if (references.cluster(restore, place) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
+            throw new WaitingException(reason, message);
+        }
+        RepositoryReadiness.blocker(repository).ifPresent(why -> {
+            throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
+        });
+        return place;
+    }
+
+    private void checkSnapshot(Optional<Snapshot> snapshot) {
+        String name = restore.getSpec().snapshotRef().name();
+        SnapshotStatus status = snapshot.orElseThrow(() -> new WaitingException(
+                        SnapshotReason.SnapshotMissing,
+                        "there is no Snapshot " + name + " in this namespace: create it"))
+                .getStatus();
+        if (status == null || status.finishedAt() == null) {
+            throw new WaitingException(SnapshotReason.SnapshotRuns, "Snapshot " + name + " has not finished yet");
+        }
+        Optional<Condition> succeeded = Conditions.find(status.conditions(), RestoreReport.SUCCEEDED);
+        // The preflight check finds out whether the missing shards of a partial snapshot are needed.
+        if (succeeded
+                .filter(c -> c.getStatus().equals("True") || SnapshotReason.Partial.isOf(c))
+                .isEmpty()) {
+            throw new FailedException(
+                    SnapshotReason.SnapshotNotGood,
+                    "Snapshot " + name + " did not succeed: "
+                            + succeeded.map(Condition::getMessage).orElse("its status has no message"));
+        }
+    }
+
+    private SnapshotRepository repository(Optional<Snapshot> snapshot) {
+        RestoreSpec spec = restore.getSpec();
+        SnapshotRepository repository = references.repository(restore).orElseThrow(() -> {
+            RepositoryRef wanted = Optional.ofNullable(spec.repositoryRef())
+                    .orElseGet(() -> snapshot.orElseThrow().getSpec().repositoryRef());
+            return new WaitingException(
+                    SnapshotReason.RepositoryMissing,
+                    "there is no SnapshotRepository " + wanted.name() + " in this namespace: create it");
+        });
+        if (spec.clusterRef() != null
+                && !spec.clusterRef().equals(repository.getSpec().clusterRef())) {
+            throw new WaitingException(
+                    SnapshotReason.InvalidSpec,
+                    "SnapshotRepository " + repository.getMetadata().getName() + " belongs to cluster "
+                            + repository.getSpec().clusterName() + " and not to "
+                            + spec.clusterRef().name()
+                            + " (spec.clusterRef): set spec.repositoryRef to a repository of that cluster");
+        }
+        return repository;
+    }
+}

@@ -1,0 +1,33 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.verification.Counts;
+import java.util.Optional;
+
+/** The objects that a Restore refers to, in their current state. */
+interface RestoreReferences {
+    /** The Snapshot in the spec; empty if the spec has none, or if it does not exist. */
+    Optional<Snapshot> snapshot(Restore restore);
+
+    /** The SnapshotRepository from which indices are restored; empty if it does not exist. */
+    Optional<SnapshotRepository> repository(Restore restore);
+
+    /** The cluster into which indices are restored. */
+    ClusterResolver.Lookup cluster(Restore restore, Place place);
+
+    /** Whether that cluster was deleted. A cluster that does not answer is not deleted. */
+    boolean isClusterGone(Restore restore, Place place);
+
+    /** The cluster of spec.compareWith. */
+    ClusterResolver.Lookup comparedWith(Restore restore);
+
+    /** The counts of the Snapshot for the snapshot with this name; empty if there are none. */
+    Optional<Counts> counts(Restore restore, String snapshot);
+
+    /** The record of what the restore does; empty if it cannot be read. */
+    Optional<RestoreRecord> record(Restore restore);
+}
