@@ -8,7 +8,7 @@ public final class CapacityRules {
     /** Elasticsearch allocates no shards to a node whose disk is fuller than this (its low disk watermark). */
     public static final int WATERMARK_PERCENT = 85;
 
-    /** Smaller shards cost memory for nothing. */
+    /** Smaller shards waste memory. */
     public static final ByteSize SMALLEST_SHARD = ByteSize.GB.times(20);
 
     /** Larger shards take long to search, and to copy to another node. */

@@ -40,7 +40,7 @@ final class Pem {
                 }
             }
         } catch (IOException | CertificateException | RuntimeException e) {
-            return List.of(); // the parser answers garbage with runtime exceptions too
+            return List.of(); // the parser also throws runtime exceptions for invalid input
         }
         return List.copyOf(found);
     }

@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * The result of the check whether Elasticsearch can use a certificate from a user.
  *
- * @param permanent the first flaw that does not depend on the time; empty if there is none
+ * @param permanent the first defect that does not depend on the time; empty if there is none
  * @param begins when all certificates of the chain are valid
  * @param ends when the first of them expires
  */
@@ -95,7 +95,7 @@ public record SuppliedCertificate(Optional<Defect> permanent, Instant begins, In
         return new SuppliedCertificate(Optional.of(problem), Instant.MAX, Instant.MIN);
     }
 
-    /** The first flaw, in the order of {@link CredentialsError}; empty if there is none. */
+    /** The first defect, in the order of {@link Defect}; empty if there is none. */
     public Optional<Defect> problem(Instant now) {
         if (permanent.isPresent()) {
             return permanent;

@@ -71,7 +71,7 @@ public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
     /** Trust in the public certificate authorities of the Java runtime. */
     public static TlsTrust ofPublicAuthorities() {
         try {
-            return accepting(null, Optional.empty()); // no store stands for Java's own
+            return accepting(null, Optional.empty()); // without a store, the one of the Java runtime is used
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }

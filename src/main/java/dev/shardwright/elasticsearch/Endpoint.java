@@ -33,7 +33,7 @@ public record Endpoint(String hostName, Optional<String> address, int port) {
         return new Endpoint(hostName, Optional.empty(), port);
     }
 
-    /** As it stands in a URL, and the address that the name does not tell. */
+    /** The host and the port as in a URL, and the IP address if it is set. */
     String shown(boolean tls, String prefix) {
         String host = hostName.contains(":") ? "[" + hostName + "]" : hostName;
         return (tls ? "https://" : "http://") + host + ":" + port + prefix

@@ -54,7 +54,7 @@ public record ErrorResponse(int status, String type, String reason, List<String>
     }
 
     /**
-     * Whether the same request will be refused again. Other errors of a server may pass, also an illegal state: for
+     * Whether the same request will be refused again. Other errors of a server may be temporary, also an illegal state: for
      * example, S3 clients are closed while nodes load new credentials.
      */
     public boolean isPermanent() {

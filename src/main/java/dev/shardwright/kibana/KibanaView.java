@@ -87,7 +87,7 @@ record KibanaView(
     }
 
     /**
-     * The stored configuration, if the Deployment was created from it. After a change by somebody else it is created again:
+     * The stored configuration, if the Deployment was created from it. After a change by another client it is created again:
      * otherwise users who may write Secrets, but not pods, could start any pod.
      */
     Optional<Rendering> unchanged() {

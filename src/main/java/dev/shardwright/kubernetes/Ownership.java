@@ -90,7 +90,7 @@ public final class Ownership {
 
     /**
      * Users who may write StatefulSets can create pods anyway, and the roles admin and edit may not write
-     * ControllerRevisions. For other kinds the user must agree: otherwise a Secret that somebody prepared could become
+     * ControllerRevisions. For other kinds the user must agree: otherwise a Secret that another user prepared could become
      * the certificate authority of the cluster.
      */
     private static boolean mayAdopt(HasMetadata owner, HasMetadata object) {

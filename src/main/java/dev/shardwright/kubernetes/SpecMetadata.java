@@ -91,7 +91,7 @@ public final class SpecMetadata {
         return rest;
     }
 
-    /** Contains the value: if an admission policy or a user changes it, it is no longer ours, and stays. */
+    /** Contains the value: if an admission policy or a user changes it, the operator no longer owns it, and keeps it. */
     private static String record(Map.Entry<String, String> entry) {
         return entry.getKey() + "=" + Digest.shortOf(entry.getValue());
     }

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parsed spec. If there are flaws, nothing must be changed.
+ * The parsed spec. If there are problems, nothing must be changed.
  *
  * @param optimizeAfter the ages in the rules; empty if there is no such rule
  * @param names the date in the names of indices; empty if the age has another source

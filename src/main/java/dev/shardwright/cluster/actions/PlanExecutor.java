@@ -29,7 +29,7 @@ public final class PlanExecutor {
     private final String registry;
 
     /**
-     * Creates an actor. {@code applier} applies objects, {@code actions} does the other steps, {@code claimCheck} is
+     * Creates an executor. {@code applier} applies objects, {@code actions} does the other steps, {@code claimCheck} is
      * used before a pool gets more nodes, {@code elasticsearch} requests changes of Elasticsearch, and {@code registry}
      * has the official images.
      */

@@ -124,6 +124,6 @@ public final class CertificateWatch {
                                 .filter(answer -> !answer.at().plus(FRESH).isBefore(now))
                                 .map(Answer::settled)
                                 .orElse(Set.of()),
-                        (one, other) -> Set.of())); // two pods of one name: neither is proof
+                        (one, other) -> Set.of())); // two pods have the same name: neither answer is used
     }
 }

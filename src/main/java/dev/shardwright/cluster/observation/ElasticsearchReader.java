@@ -32,7 +32,7 @@ final class ElasticsearchReader {
         this.readings = new ClusterReadings(clock);
     }
 
-    /** Sends the requests. Every error becomes a trouble in the facts. */
+    /** Sends the requests. Every error becomes a {@link PollFailure} in the facts. */
     ElasticsearchFacts read(ElasticsearchFacts before, Target target, ClusterReadings.Depth depth) {
         try {
             Optional<Failure<?>> failure = readings.read(connection(target), depth);

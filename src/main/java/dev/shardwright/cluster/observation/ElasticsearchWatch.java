@@ -87,7 +87,7 @@ final class ElasticsearchWatch {
     synchronized void configure(Target target, PollMode newMode) {
         boolean first = wanted.isEmpty();
         boolean closer = newMode.compareTo(pollMode) > 0;
-        boolean mayBeReachable = facts.pollFailure().isPresent() && !wanted.equals(Optional.of(target)); // a new address, say
+        boolean mayBeReachable = facts.pollFailure().isPresent() && !wanted.equals(Optional.of(target)); // for example, a new address
         wanted = Optional.of(target);
         pollMode = newMode;
         if (closer || mayBeReachable) {
@@ -157,7 +157,7 @@ final class ElasticsearchWatch {
                 facts,
                 steps,
                 wanted.orElseThrow(),
-                depth == Depth.BUDGET && !steps.isEmpty() ? Depth.MEMBERS : depth); // who votes may have changed
+                depth == Depth.BUDGET && !steps.isEmpty() ? Depth.MEMBERS : depth); // the voting configuration may have changed
     }
 
     private ElasticsearchFacts afterSteps(PollInput input) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Volume claims that somebody deleted while their nodes run. Nobody can undo this: Kubernetes deletes the volume when the pod
+ * Volume claims that a user deleted while their nodes run. This cannot be undone: Kubernetes deletes the volume when the pod
  * stops. So these nodes get new volumes one at a time, each while other nodes have all of its data.
  */
 final class DeletedVolumes {

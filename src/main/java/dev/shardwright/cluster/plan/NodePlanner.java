@@ -97,7 +97,7 @@ final class NodePlanner {
                 Comparator.comparing(NodeView::isMasterEligible).thenComparing(downwards);
         Comparator<NodeView> changing = Comparator.comparing(NodeView::isMasterEligible)
                 .thenComparing(s::isElectedMaster)
-                // Clients already do without it.
+                // It is already unavailable to clients.
                 .thenComparing(n -> n.condition().state() != State.Unready)
                 .thenComparing(NodePlanner::tier)
                 .thenComparing(n -> n.zone().orElse(""))

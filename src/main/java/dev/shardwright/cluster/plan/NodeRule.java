@@ -66,7 +66,7 @@ public enum NodeRule {
     SharesShardWithDownNode(Set.of(Restart), RestartRules::sharesShardWithDownNode),
     /** A majority of the voting configuration must stay available. */
     WouldLoseQuorum(Set.of(Restart), VoteRules::wouldLoseQuorum),
-    /** If the volume claim was deleted, the volume goes with the pod: other nodes must have all of its data. */
+    /** If the volume claim was deleted, the volume is deleted with the pod: other nodes must have all of its data. */
     DataWouldBeLost(Set.of(Restart), DeletedVolumes::dataWouldBeLost),
     /** The voting configuration must not be changing. */
     VotingConfigurationChanging(Set.of(Restart), VoteRules::votingConfigurationChanging),

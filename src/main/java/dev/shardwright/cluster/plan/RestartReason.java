@@ -2,7 +2,7 @@ package dev.shardwright.cluster.plan;
 
 /** Why a node is restarted. */
 enum RestartReason {
-    /** Somebody deleted its volume claim. It gets a new volume while other nodes have its data. */
+    /** Its volume claim was deleted. It gets a new volume while other nodes have its data. */
     VolumeDeleted(
             "VolumeDeleted: its volume claim was deleted, so its volume is deleted when its pod stops",
             "VolumeDeleted: is restarted with a new volume, because its volume claim was deleted",

@@ -172,7 +172,7 @@ final class UpgradeCheck {
                 (text, where) -> into.add(introduction + text + (where.isEmpty() ? "" : " (" + listed(where) + ")")));
     }
 
-    /** Whether {@link #indices} has judged it: Elasticsearch reports each old index, too. */
+    /** Whether {@link #indices} has checked it: Elasticsearch reports each old index, too. */
     private boolean isKnown(Issue issue) {
         return issue.section().equals("index_settings")
                 && issue.message().startsWith("Old index")

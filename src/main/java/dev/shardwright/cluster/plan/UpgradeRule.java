@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * Before the first node gets the next major version, the operator checks whether this version can start with the data
  * and the settings of the cluster. Until then it changes nothing, so the version in the spec can be set back at any
- * time. Without an answer, the upgrade does not start. When a node has the new version, there is no way back for it,
- * and no check.
+ * time. Without an answer, the upgrade does not start. When a node has the new version, it cannot be downgraded,
+ * and there is no check.
  */
 public final class UpgradeRule {
     /**

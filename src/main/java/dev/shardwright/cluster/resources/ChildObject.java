@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param purpose what it is for, for users
  * @param writer who writes it, and when
  * @param wanted whether a cluster with this spec has it; if not, the operator deletes it
- * @param make makes it; null if it follows from more than the spec
+ * @param make creates it; null if it follows from more than the spec
  */
 public record ChildObject<T extends HasMetadata>(
         Class<T> kind,

@@ -91,7 +91,7 @@ public final class CredentialsManager {
     }
 
     /**
-     * Existing Secrets that have the operator's names but do not belong to the cluster: one flaw for those that an
+     * Existing Secrets that have the operator's names but do not belong to the cluster: one problem for those that an
      * earlier resource may have created, and one for the others.
      */
     private static List<Problem> taken(

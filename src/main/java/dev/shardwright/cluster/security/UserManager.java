@@ -44,7 +44,7 @@ final class UserManager {
     private final Set<String> made = new HashSet<>();
 
     /**
-     * Creates a keeper for one reconcile.
+     * Creates a manager for one reconcile.
      *
      * @param snapshots whether the cluster has repositories
      * @param kibanas the Kibanas of the cluster

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which encryption keys Kibana uses. Alerting rules and connectors are encrypted with the first one: with another
- * key, Kibana cannot read them. So keys are never created anew while saved objects may exist.
+ * key, Kibana cannot read them. So keys are never created again while saved objects may exist.
  */
 public sealed interface KeysRule {
     String SAVED_OBJECTS = "xpack.encryptedSavedObjects.encryptionKey";

@@ -47,7 +47,7 @@ final class MetricsText {
         }
     }
 
-    /** Passes on what is left. */
+    /** Writes the remaining text. */
     void flush() {
         out.accept(text.toString());
         text.setLength(0);

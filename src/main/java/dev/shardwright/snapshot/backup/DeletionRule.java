@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * What the deletion of a Snapshot does in the repository. A finished snapshot stays, unless a user wrote
- * {@code deletionPolicy: Delete} into this very Snapshot.
+ * {@code deletionPolicy: Delete} into exactly this Snapshot.
  */
 enum DeletionRule {
     /** The snapshot is kept, or there is none. */

@@ -69,7 +69,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
                                 .toList())));
     }
 
-    /** If the cluster refuses the request for one index, the others are opened all the same. */
+    /** If the cluster refuses the request for one index, the others are still opened. */
     private static Reply<Outcome<Done>> allowWrites(DataApi api, List<String> blocked) {
         Reply<Outcome<Done>> result = Reply.answer(new Outcome.Accepted<>(new Done()));
         int unanswered = 0;

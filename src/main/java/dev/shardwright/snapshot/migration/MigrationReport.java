@@ -152,7 +152,7 @@ final class MigrationReport {
                 : at(open, Phase.Waiting);
     }
 
-    // ---- the switch and the way back
+    // ---- the switch and the roll-back
 
     /** All documents are on the target, and the application is being switched. */
     MigrationStatus switching(Restore restore) {

@@ -300,7 +300,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         allowWrites(report().reopened());
     }
 
-    // ---- the switch and the way back
+    // ---- the switch and the roll-back
 
     /** Switches the aliases first, because the application needs them when the Service points to the target. */
     private void switchApplication() {

@@ -75,7 +75,7 @@ record TrafficSwitch(Migration migration) {
 
     /**
      * The Service that must be written so that it leads to this cluster; empty if it already does. It has the
-     * resourceVersion of the existing one, so that a Service that somebody else changes in the meantime is not overwritten.
+     * resourceVersion of the existing one, so that a Service that another client changes in the meantime is not overwritten.
      */
     Optional<Service> leading(MigrationSide side, Optional<Service> there) {
         return Optional.of(side)

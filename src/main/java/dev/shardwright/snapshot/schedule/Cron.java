@@ -66,7 +66,7 @@ final class Cron {
     /**
      * The parsed expression, or why it is not valid.
      *
-     * @param cron present if there is no flaw
+     * @param cron present if there is no problem
      * @param problem the message, with the name of the field and what to do
      */
     record Reading(Optional<Cron> cron, Optional<String> problem) {

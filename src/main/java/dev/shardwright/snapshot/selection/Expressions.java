@@ -12,16 +12,16 @@ import java.util.stream.Stream;
  */
 public record Expressions(List<String> list) {
     /**
-     * Whether something is meant.
+     * Whether a name is selected.
      *
-     * @param hidden hidden ones are meant by their name, or by a pattern that begins with their dot
+     * @param hidden hidden ones are selected by their name, or by a pattern that begins with their dot
      */
     public boolean mean(String name, boolean hidden) {
         return mean(name, List.of(), hidden);
     }
 
     /**
-     * Whether an index is meant, by its own name or by that of an alias.
+     * Whether an index is selected, by its own name or by that of an alias.
      *
      * @param aliases bring it in by their full names, and take it out by patterns too
      */

@@ -19,7 +19,7 @@ import java.util.zip.GZIPOutputStream;
 /** Stores JSON in a ConfigMap: as readable text if it is small, otherwise compressed. */
 public final class PackedJson {
     private static final String PACKED = ".gz";
-    /** A ConfigMap can have one mebibyte. Nobody reads a longer text than this. */
+    /** A ConfigMap can have one mebibyte. A longer text than this is not read. */
     private static final int LONGEST_TEXT = 300_000;
 
     /** The longest text in a status, which kubectl shows with the resource. */
