@@ -199,7 +199,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         }
         forgetEarlier(cluster);
         try {
-            ReconcileResult result = reconciliation.run(WebIdentity.addTo(cluster, repositories(cluster)), clock.instant());
+            ReconcileResult result =
+                    reconciliation.run(WebIdentity.addTo(cluster, repositories(cluster)), clock.instant());
             Optional<Duration> reading = watches.follow(cluster, result);
             return isGone(cluster, context) ? requeueSoon() : report(cluster, result, reading, context);
         } finally {
@@ -244,7 +245,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
-        return credentialsManagers.computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsManager())
+        return credentialsManagers
+                .computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsManager())
                 .reconcile(
                         LoadBalancerNames.addTo(cluster, caches.own(Service.class, cluster, Names.httpService(name))),
                         secret -> caches.get(Secret.class, namespace, secret),

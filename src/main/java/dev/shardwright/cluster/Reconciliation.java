@@ -38,7 +38,8 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    public Reconciliation(Observer observer, CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
+    public Reconciliation(
+            Observer observer, CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
         this.observer = observer;
         this.credentialsSource = credentialsSource;
         this.executor = executor;

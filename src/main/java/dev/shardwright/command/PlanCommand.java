@@ -1,10 +1,10 @@
 package dev.shardwright.command;
 
 import dev.shardwright.capacity.ByteSize;
+import dev.shardwright.capacity.DataRetention;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.capacity.NodeMemory;
 import dev.shardwright.capacity.Period;
-import dev.shardwright.capacity.DataRetention;
 import dev.shardwright.capacity.SearchData;
 import dev.shardwright.capacity.TimeBasedData;
 import java.io.PrintStream;

@@ -42,7 +42,8 @@ final class DocumentJson {
         return json.toString();
     }
 
-    record Sampled(boolean timedOut, @JsonProperty("_shards") ClusterJson.ResponseCount responses, Hits hits) {
+    record Sampled(
+            boolean timedOut, @JsonProperty("_shards") ClusterJson.ResponseCount responses, Hits hits) {
         record Hits(List<Hit> hits) {}
 
         record Hit(

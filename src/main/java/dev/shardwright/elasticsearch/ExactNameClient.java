@@ -1,7 +1,7 @@
 package dev.shardwright.elasticsearch;
 
-import dev.shardwright.elasticsearch.Reply.Answer;
 import dev.shardwright.elasticsearch.Outcome.Accepted;
+import dev.shardwright.elasticsearch.Reply.Answer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -85,7 +85,8 @@ final class ExactNameClient {
     }
 
     private static <T> Reply<T> unsafe() {
-        return Reply.failure(FailureKind.UNEXPECTED, "The request was not sent: a name is empty or could be a pattern.");
+        return Reply.failure(
+                FailureKind.UNEXPECTED, "The request was not sent: a name is empty or could be a pattern.");
     }
 
     static String encoded(String text) {

@@ -25,7 +25,8 @@ final class Failures {
     private static final int QUOTE_LIMIT = 150;
 
     /** Other problems are temporary, and their texts have numbers that differ each time. */
-    private static final Set<FailureKind> QUOTED = EnumSet.of(FailureKind.FORBIDDEN, FailureKind.SERVER_ERROR, FailureKind.UNEXPECTED);
+    private static final Set<FailureKind> QUOTED =
+            EnumSet.of(FailureKind.FORBIDDEN, FailureKind.SERVER_ERROR, FailureKind.UNEXPECTED);
 
     private Failures() {}
 
@@ -58,7 +59,9 @@ final class Failures {
                         + type.map(name -> " (" + name + ")").orElse("")
                         + (quoted
                                 ? ": " + PlainText.of(error.reason())
-                                : error.access().map(why -> ": " + why.message()).orElse("") + "."));
+                                : error.access()
+                                                .map(why -> ": " + why.message())
+                                                .orElse("") + "."));
     }
 
     private static FailureKind unavailable(String type) {

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.Limits.Kind;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import dev.shardwright.elasticsearch.Reply.Answer;
 import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Outcome.Refused;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,8 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
         String master = "/_nodes/_master?timeout=3s&filter_path=nodes.*.version"; // the master restores
         Reply<ServerIdentity> identity =
                 client.ask(Request.get("/", ServerIdentity.Root.class, ServerIdentity.Root::identity));
-        return identity instanceof Failure<ServerIdentity>(var problem, var message) && problem == FailureKind.UNEXPECTED
+        return identity instanceof Failure<ServerIdentity>(var problem, var message)
+                        && problem == FailureKind.UNEXPECTED
                 ? client.ask(Request.get(cluster, ServerIdentity.Cluster.class, named -> named))
                         .then(named -> client.ask(Request.get(master, ServerIdentity.Master.class, named::identity)))
                 : identity;

@@ -321,7 +321,10 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
         String path = path(index) + "/_search?allow_partial_search_results=false";
         Optional<String> search = Optional.of(DocumentJson.sampleQuery(size));
         return Outcome.then(
-                ask(Kind.SLOW, Request.post(path, search, DocumentJson.Sampled.class, sampled -> sampled.of(index)), index),
+                ask(
+                        Kind.SLOW,
+                        Request.post(path, search, DocumentJson.Sampled.class, sampled -> sampled.of(index)),
+                        index),
                 keys -> read(index, keys));
     }
 

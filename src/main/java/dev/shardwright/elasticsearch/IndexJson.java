@@ -31,7 +31,10 @@ final class IndexJson {
 
         /** The filter removes empty lists of aliases. */
         record Index(
-                String state, Optional<Boolean> system, Optional<List<String>> aliases, Optional<FlatSettings> settings) {}
+                String state,
+                Optional<Boolean> system,
+                Optional<List<String>> aliases,
+                Optional<FlatSettings> settings) {}
 
         /**
          * The indices, if the answer has their settings.
@@ -163,7 +166,8 @@ final class IndexJson {
         }
     }
 
-    record Operations(@JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, CountedIndex>> indices) {
+    record Operations(
+            @JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, CountedIndex>> indices) {
         record CountedIndex(String uuid, Map<String, List<Copy>> shards) {}
 
         record Copy(Role routing, Optional<SequenceNumber> seqNo) {}

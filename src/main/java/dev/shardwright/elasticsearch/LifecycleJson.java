@@ -31,7 +31,8 @@ final class LifecycleJson {
         }
     }
 
-    record Segments(@JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, Index>> indices) {
+    record Segments(
+            @JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, Index>> indices) {
         record Index(Map<String, List<Copy>> shards) {
             Stream<Copy> copies() {
                 return shards.values().stream().flatMap(List::stream);
@@ -107,7 +108,8 @@ final class LifecycleJson {
         return list;
     }
 
-    record Dates(boolean timedOut, @JsonProperty("_shards") ClusterJson.ResponseCount responses, Aggregations aggregations) {
+    record Dates(
+            boolean timedOut, @JsonProperty("_shards") ClusterJson.ResponseCount responses, Aggregations aggregations) {
         record Aggregations(ByIndex indices) {}
 
         record ByIndex(List<Bucket> buckets) {}

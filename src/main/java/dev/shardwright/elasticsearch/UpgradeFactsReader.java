@@ -2,9 +2,9 @@ package dev.shardwright.elasticsearch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.Limits.Kind;
-import dev.shardwright.elasticsearch.Reply.Failure;
 import dev.shardwright.elasticsearch.Outcome.Accepted;
 import dev.shardwright.elasticsearch.Outcome.Refused;
+import dev.shardwright.elasticsearch.Reply.Failure;
 import java.util.List;
 import java.util.Optional;
 

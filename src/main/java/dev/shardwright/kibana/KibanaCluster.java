@@ -42,7 +42,8 @@ record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> pro
         }
         Lookup lookup = ClusterResolver.find(spec.external(), secrets);
         return switch (lookup) {
-            case Lookup.Found(var endpoint) -> external(lookup, endpoint.target().authentication());
+            case Lookup.Found(var endpoint) ->
+                external(lookup, endpoint.target().authentication());
             case Lookup.Missing(var reason, var message) ->
                 refused(
                         lookup,

@@ -96,7 +96,8 @@ record KibanaConfiguration(
                         field + " does not exist in this namespace: create it, or remove it"));
             } else {
                 Map<String, String> texts = NamedSecrets.text(secret.get());
-                SettingsRule.problem(field, texts.keySet(), Optional.of(version)).ifPresent(obstacles::add);
+                SettingsRule.problem(field, texts.keySet(), Optional.of(version))
+                        .ifPresent(obstacles::add);
                 // echo adds a line break.
                 texts.forEach((setting, value) -> settings.put(setting, value.replaceAll("[\r\n]+$", "")));
             }

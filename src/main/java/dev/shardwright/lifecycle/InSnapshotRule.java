@@ -4,8 +4,8 @@ import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.Counted;
-import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.DocumentCount;
+import dev.shardwright.snapshot.verification.IndexCount;
 import java.util.Optional;
 
 /**
@@ -48,7 +48,9 @@ final class InSnapshotRule {
                     case Counted.Not(var why) -> Optional.of("its documents cannot be counted: " + why);
                     case Counted.Of(var documentCount) ->
                         difference(
-                                documentCount, requiredSnapshot.counts().indices().get(index.name()), requiredSnapshot.name());
+                                documentCount,
+                                requiredSnapshot.counts().indices().get(index.name()),
+                                requiredSnapshot.name());
                 });
     }
 

@@ -7,15 +7,15 @@ import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.ClusterCapacity;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.lifecycle.LifecyclePlan.Failure;
 import dev.shardwright.lifecycle.Step.Action;
@@ -223,7 +223,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     /** A merge can take longer than a request. */
     private static Reply<Outcome<Done>> continuing(Reply<Outcome<Done>> reply) {
-        return reply instanceof Reply.Failure<Outcome<Done>>(var problem, var message) && problem == FailureKind.TIMED_OUT
+        return reply instanceof Reply.Failure<Outcome<Done>>(var problem, var message)
+                        && problem == FailureKind.TIMED_OUT
                 ? Reply.answer(new Outcome.Accepted<>(new Done()))
                 : reply;
     }

@@ -3,8 +3,8 @@ package dev.shardwright.lifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.snapshot.repository.Registration;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.snapshot.verification.Counts;
 import java.util.Optional;
 

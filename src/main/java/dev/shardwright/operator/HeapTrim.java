@@ -40,7 +40,8 @@ public class HeapTrim {
     void start(@Observes StartupEvent event) {
         checks = Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("heap-trim").factory())
-                .scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(
+                        this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent event) {

@@ -54,8 +54,10 @@ public final class Answer {
         for (NodePool pool : cluster.getSpec().nodePools()) {
             for (int i = 0; i < pool.replicas(); i++) {
                 String name = Names.node(cluster.getMetadata().getName(), pool.name(), i);
-                List<String> roles =
-                        pool.roles().stream().map(NodeRole::elasticsearchName).sorted().toList();
+                List<String> roles = pool.roles().stream()
+                        .map(NodeRole::elasticsearchName)
+                        .sorted()
+                        .toList();
                 answer.node(name, cluster.getSpec().version(), roles);
                 if (pool.isMasterEligible()) {
                     answer.voters.add(id(name));

@@ -14,11 +14,11 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.Deprecations;
 import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -58,7 +58,13 @@ public final class Fixtures {
     public static UpgradeFacts upgradeFacts(UpgradeFacts.Index... indices) {
         return new UpgradeFacts(
                 List.of(indices),
-                new ClusterCapacity(List.of(), new ClusterCapacity.Watermark.None(), new ClusterCapacity.Watermark.None(), 1000, 0, "all"),
+                new ClusterCapacity(
+                        List.of(),
+                        new ClusterCapacity.Watermark.None(),
+                        new ClusterCapacity.Watermark.None(),
+                        1000,
+                        0,
+                        "all"),
                 new Deprecations.Reported(List.of()));
     }
 

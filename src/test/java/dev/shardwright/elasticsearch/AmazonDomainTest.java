@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.amazon.AmazonDomain;
 import dev.shardwright.elasticsearch.AwsAuthentication.Keys;
-import dev.shardwright.elasticsearch.Reply.Failure;
 import dev.shardwright.elasticsearch.Outcome.Refused;
+import dev.shardwright.elasticsearch.Reply.Failure;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

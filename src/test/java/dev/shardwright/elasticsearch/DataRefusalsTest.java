@@ -92,9 +92,7 @@ class DataRefusalsTest extends OneDataServerTest {
         assertThat(Stream.of(
                                 List.of(complaint.reason()),
                                 complaint.causes(),
-                                complaint.nodes().stream()
-                                        .map(NodeError::text)
-                                        .toList())
+                                complaint.nodes().stream().map(NodeError::text).toList())
                         .flatMap(List::stream))
                 .allSatisfy(text -> assertThat(text)
                         .hasSizeLessThanOrEqualTo(1000)

@@ -62,6 +62,7 @@ class HttpCapacityTest extends OneDataServerTest {
                 IndexAnswers.ROOM_8_19
                         .replace("\"transient\":{}", "\"transient\":{\"" + LOW + "\":\"70%\"}")
                         .replace("\"" + LOW + "\":\"85%\",", ""));
-        assertThat(api.capacity().asOptional().orElseThrow().low()).isEqualTo(new Watermark.Used(0.7, Optional.empty()));
+        assertThat(api.capacity().asOptional().orElseThrow().low())
+                .isEqualTo(new Watermark.Used(0.7, Optional.empty()));
     }
 }

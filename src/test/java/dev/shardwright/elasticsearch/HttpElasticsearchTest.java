@@ -200,7 +200,8 @@ class HttpElasticsearchTest {
                         "breaks a chunk",
                         RawServer.says("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nff\r\n{"),
                         FailureKind.UNREACHABLE),
-                Arguments.of("speaks SSH", RawServer.says("SSH-2.0-OpenSSH_9.6\r\n".repeat(3)), FailureKind.UNREACHABLE),
+                Arguments.of(
+                        "speaks SSH", RawServer.says("SSH-2.0-OpenSSH_9.6\r\n".repeat(3)), FailureKind.UNREACHABLE),
                 Arguments.of(
                         "endless header",
                         RawServer.says("HTTP/1.1 200 OK\r\nX: " + "x".repeat(70_000)),

@@ -23,7 +23,8 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
         return DataCall.all()
                 .flatMap(call -> Stream.of(
                         Arguments.of(call, 401, "", FailureKind.UNAUTHORIZED),
-                        Arguments.of(call, 401, "{\"Message\":\"Your request is not allowed\"}", FailureKind.UNAUTHORIZED),
+                        Arguments.of(
+                                call, 401, "{\"Message\":\"Your request is not allowed\"}", FailureKind.UNAUTHORIZED),
                         Arguments.of(call, 403, security, FailureKind.FORBIDDEN),
                         Arguments.of(call, 404, call.answer(), FailureKind.UNEXPECTED),
                         Arguments.of(call, 404, "<html>", FailureKind.UNEXPECTED),
@@ -45,7 +46,10 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
                         Arguments.of(call, 503, blocked, FailureKind.NO_MASTER),
                         Arguments.of(call, 503, call.answer(), FailureKind.UNAVAILABLE),
                         Arguments.of(
-                                call, 504, DetailAnswers.error("repository_exception", "x", 504), FailureKind.UNAVAILABLE),
+                                call,
+                                504,
+                                DetailAnswers.error("repository_exception", "x", 504),
+                                FailureKind.UNAVAILABLE),
                         Arguments.of(call, 301, "", FailureKind.UNEXPECTED),
                         Arguments.of(call, 204, "", FailureKind.UNEXPECTED),
                         Arguments.of(call, 200, "", FailureKind.MALFORMED),

@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.DataApi;
@@ -7,6 +8,7 @@ import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexApi.AliasAction;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
@@ -19,16 +21,14 @@ import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.NewSnapshot;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.time.Duration;
@@ -141,8 +141,13 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<ClusterCapacity> capacity() {
-        return Reply.answer(
-                new ClusterCapacity(List.of(disk), new ClusterCapacity.Watermark.None(), new ClusterCapacity.Watermark.None(), 1000, 10, "all"));
+        return Reply.answer(new ClusterCapacity(
+                List.of(disk),
+                new ClusterCapacity.Watermark.None(),
+                new ClusterCapacity.Watermark.None(),
+                1000,
+                10,
+                "all"));
     }
 
     // ---- repositories and snapshots
@@ -550,7 +555,9 @@ public class FakeElasticsearch implements DataApi {
                     clock.after(mergesTake.toMillis(), () -> index.segments = 1);
                     return new Done();
                 }),
-                done -> mergesTake.toSeconds() > 30 ? Reply.failure(FailureKind.TIMED_OUT, "no answer") : granted(done));
+                done -> mergesTake.toSeconds() > 30
+                        ? Reply.failure(FailureKind.TIMED_OUT, "no answer")
+                        : granted(done));
     }
 
     @Override

@@ -24,7 +24,8 @@ class ClusterPollTest {
     void nodeThatHangsDoesNotKeepKibanaFromStarting() {
         assertThat(ClusterPoll.isAccepted(List.of(HEALTH, failure(FailureKind.TIMED_OUT))))
                 .isTrue();
-        assertThat(ClusterPoll.isAccepted(List.of(failure(FailureKind.TIMED_OUT)))).isFalse();
+        assertThat(ClusterPoll.isAccepted(List.of(failure(FailureKind.TIMED_OUT))))
+                .isFalse();
         assertThat(ClusterPoll.isAccepted(List.of())).isFalse();
     }
 

@@ -7,13 +7,13 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.LifecycleApi.IndexSegments;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -139,7 +139,8 @@ class LifecycleRulesTest {
 
     @Test
     void onlyAnExactCountOfThisIndexShowsThatItIsInTheSnapshot() {
-        assertThat(InSnapshotRule.uncounted(index("a"), requiredSnapshot(EXACT))).isEmpty();
+        assertThat(InSnapshotRule.uncounted(index("a"), requiredSnapshot(EXACT)))
+                .isEmpty();
         assertThat(InSnapshotRule.uncounted(index("b"), requiredSnapshot(EXACT)))
                 .contains("Snapshot s1 does not contain it");
         assertThat(InSnapshotRule.uncounted(index("a"), requiredSnapshot(IndexCount.uncounted("red"))))

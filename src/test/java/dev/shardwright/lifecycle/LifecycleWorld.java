@@ -53,8 +53,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     final Map<String, DeletedIndex> events = new TreeMap<>();
 
     Optional<String> changing = Optional.empty();
-    SnapshotLookup requiredSnapshot =
-            new SnapshotLookup.Missing("SnapshotSchedule nightly has no successful snapshot");
+    SnapshotLookup requiredSnapshot = new SnapshotLookup.Missing("SnapshotSchedule nightly has no successful snapshot");
     private Map<String, LifecyclePlan.Failure> failures = new HashMap<>();
     private int snapshots;
 

@@ -80,7 +80,10 @@ public final class Baseline {
                         "POOL", pool.name(),
                         "REPLICAS", pool.replicas().toString(),
                         "IMAGE", spec.image(ElasticClusterSpec.REGISTRY),
-                        "ROLES", pool.roles().stream().map(NodeRole::elasticsearchName).collect(Collectors.joining(",")),
+                        "ROLES",
+                                pool.roles().stream()
+                                        .map(NodeRole::elasticsearchName)
+                                        .collect(Collectors.joining(",")),
                         "HEAP", (heap >> 20) + "m",
                         "RESOURCES", Serialization.asJson(resources),
                         "STORAGE", pool.storage().size()));

@@ -102,10 +102,14 @@ final class PoolObjects {
 
     private StatefulSet statefulSet(PoolTarget target, Optional<StatefulSet> existing) {
         return target.pool()
-                .map(pool ->
-                        PoolStatefulSet.of(cluster, pool, revision(pool), target.replicas(), target.hibernatedReplicas(), existing))
+                .map(pool -> PoolStatefulSet.of(
+                        cluster, pool, revision(pool), target.replicas(), target.hibernatedReplicas(), existing))
                 .orElseGet(() -> PoolStatefulSet.resized(
-                        cluster, target.name(), existing.orElseThrow(), target.replicas(), target.hibernatedReplicas()));
+                        cluster,
+                        target.name(),
+                        existing.orElseThrow(),
+                        target.replicas(),
+                        target.hibernatedReplicas()));
     }
 
     /** ControllerRevision and StatefulSet of a pool are created from the same revision. */

@@ -52,8 +52,9 @@ final class CacheTrimmer {
         PodSpec whole = pod.getSpec();
         pod.setSpec(new PodSpecBuilder()
                 .withNodeName(whole.getNodeName())
-                .withContainers(
-                        whole.getContainers().stream().map(CacheTrimmer::trimPod).toList())
+                .withContainers(whole.getContainers().stream()
+                        .map(CacheTrimmer::trimPod)
+                        .toList())
                 .build());
     }
 

@@ -4,9 +4,9 @@ import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
 import java.time.Duration;
@@ -23,7 +23,8 @@ import java.util.Optional;
  * @param pollFailure the error of the last poll; empty if it succeeded
  * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds
  */
-public record ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
+public record ElasticsearchFacts(
+        Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
     /** The cluster was never asked. */
     public static final ElasticsearchFacts NONE = new ElasticsearchFacts(Optional.empty(), Optional.empty());
 
@@ -183,7 +184,9 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> po
      */
     public boolean isShortOutage(Instant now, Duration gracePeriod) {
         return known.isPresent()
-                && pollFailure.filter(t -> t.since().isAfter(now.minus(gracePeriod))).isPresent();
+                && pollFailure
+                        .filter(t -> t.since().isAfter(now.minus(gracePeriod)))
+                        .isPresent();
     }
 
     /** The same facts without shards and settings. */
@@ -193,7 +196,8 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> po
 
     /** Whether both lead to the same decisions: times, messages and shard counters are ignored. */
     public boolean meansTheSameAs(ElasticsearchFacts other) {
-        boolean sameFailure = Objects.equals(pollFailure.map(PollFailure::problem), other.pollFailure.map(PollFailure::problem));
+        boolean sameFailure =
+                Objects.equals(pollFailure.map(PollFailure::problem), other.pollFailure.map(PollFailure::problem));
         boolean sameKnown = (known.isPresent() && other.known.isPresent())
                 ? known.get().meansTheSameAs(other.known.get())
                 : (known.isEmpty() && other.known.isEmpty());

@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ClusterReadings.Depth;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
@@ -87,7 +87,8 @@ final class ElasticsearchWatch {
     synchronized void configure(Target target, PollMode newMode) {
         boolean first = wanted.isEmpty();
         boolean closer = newMode.compareTo(pollMode) > 0;
-        boolean mayBeReachable = facts.pollFailure().isPresent() && !wanted.equals(Optional.of(target)); // for example, a new address
+        boolean mayBeReachable =
+                facts.pollFailure().isPresent() && !wanted.equals(Optional.of(target)); // for example, a new address
         wanted = Optional.of(target);
         pollMode = newMode;
         if (closer || mayBeReachable) {
@@ -157,7 +158,9 @@ final class ElasticsearchWatch {
                 facts,
                 steps,
                 wanted.orElseThrow(),
-                depth == Depth.BUDGET && !steps.isEmpty() ? Depth.MEMBERS : depth); // the voting configuration may have changed
+                depth == Depth.BUDGET && !steps.isEmpty()
+                        ? Depth.MEMBERS
+                        : depth); // the voting configuration may have changed
     }
 
     private ElasticsearchFacts afterSteps(PollInput input) {
@@ -191,8 +194,9 @@ final class ElasticsearchWatch {
 
     /** Without an address there is nothing to poll, until the target changes or steps are requested. */
     private boolean hasNothingToPoll(boolean tookSteps) {
-        boolean unreachable =
-                facts.pollFailure().filter(t -> t.problem() == FailureKind.NO_ENDPOINT).isPresent();
+        boolean unreachable = facts.pollFailure()
+                .filter(t -> t.problem() == FailureKind.NO_ENDPOINT)
+                .isPresent();
         return unreachable
                 && !tookSteps
                 && requested.isEmpty()

@@ -18,8 +18,9 @@ final class AutoscalingBounds {
     static List<Problem> check(ElasticCluster cluster) {
         return cluster.getSpec().nodePools().stream()
                 .filter(NodePool::scalesItself)
-                .flatMap(p -> problems(p).map(problem -> new Problem(
-                        ConditionReason.InvalidSpec, "spec.nodePools[" + p.name() + "].autoscaling" + problem)))
+                .flatMap(p -> problems(p)
+                        .map(problem -> new Problem(
+                                ConditionReason.InvalidSpec, "spec.nodePools[" + p.name() + "].autoscaling" + problem)))
                 .toList();
     }
 

@@ -75,7 +75,9 @@ public record BootstrapView(
                 firstMasters(cluster),
                 masters,
                 seen.claims().stream().map(c -> claim(c, masters)).toList(),
-                seen.terminatingClaims().stream().map(c -> c.getMetadata().getName()).toList(),
+                seen.terminatingClaims().stream()
+                        .map(c -> c.getMetadata().getName())
+                        .toList(),
                 seen.configMap(Names.bootstrap(name))
                         .filter(offer -> seen.statefulSets().stream().noneMatch(PoolStatefulSet::hasFormed))
                         .map(ConfigMaps::initialMasterNodes)

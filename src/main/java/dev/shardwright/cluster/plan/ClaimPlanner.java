@@ -138,8 +138,7 @@ final class ClaimPlanner {
 
     private boolean isMasters(PersistentVolumeClaim claim) {
         return claim.getMetadata().getLabels().containsKey(Labels.MASTER_ELIGIBLE)
-                || context
-                        .cluster()
+                || context.cluster()
                         .getSpec()
                         .pool(Labels.pool(claim))
                         .filter(NodePool::isMasterEligible)

@@ -2,10 +2,10 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.kubernetes.Quantities;
 import java.util.ArrayList;

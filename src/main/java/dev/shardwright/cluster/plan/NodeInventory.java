@@ -71,7 +71,8 @@ final class NodeInventory {
         dropped.stream()
                 .filter(pool -> cluster.getSpec().pool(pool).isEmpty())
                 .sorted()
-                .forEach(pool -> inventory.ordinals(pool, 0)
+                .forEach(pool -> inventory
+                        .ordinals(pool, 0)
                         .forEach(ordinal -> nodes.add(inventory.node(pool, Optional.empty(), ordinal))));
         return List.copyOf(nodes);
     }

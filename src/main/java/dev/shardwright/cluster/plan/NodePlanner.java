@@ -60,8 +60,7 @@ final class NodePlanner {
                         node,
                         Optional.of(rule),
                         NodeMessages.join(
-                                NodeMessages.reason(node, context) + blocker.get(),
-                                NodeMessages.of(node, context))));
+                                NodeMessages.reason(node, context) + blocker.get(), NodeMessages.of(node, context))));
             }
         }
         return remember(new NodePlan(

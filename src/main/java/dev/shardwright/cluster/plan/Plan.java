@@ -66,7 +66,8 @@ public record Plan(
 
     /** Whether the cluster is hibernated. */
     public boolean isHibernated() {
-        return !pools.isEmpty() && pools.stream().allMatch(p -> p.hibernatedReplicas().isPresent());
+        return !pools.isEmpty()
+                && pools.stream().allMatch(p -> p.hibernatedReplicas().isPresent());
     }
 
     /** Whether a running node will change. Then current data about shards and the voting configuration is needed. */

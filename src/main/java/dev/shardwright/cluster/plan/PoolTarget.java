@@ -13,4 +13,8 @@ import java.util.Optional;
  * @param hibernatedReplicas the number of nodes before the cluster was hibernated; empty if it is not hibernated
  */
 public record PoolTarget(
-        String name, Optional<NodePool> pool, Optional<String> revision, int replicas, Optional<Integer> hibernatedReplicas) {}
+        String name,
+        Optional<NodePool> pool,
+        Optional<String> revision,
+        int replicas,
+        Optional<Integer> hibernatedReplicas) {}

@@ -66,8 +66,8 @@ final class RemovalRules {
     static Optional<String> drainInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
         List<ShardCopy> shards = s.shards().on(node.name());
         if (!shards.isEmpty()) {
-            return Optional.of("its shards are being moved to other nodes: " + shards.size() + " left (" + describe(shards)
-                    + ")" + whyNoShardMoves(node, shards, s, chosen));
+            return Optional.of("its shards are being moved to other nodes: " + shards.size() + " left ("
+                    + describe(shards) + ")" + whyNoShardMoves(node, shards, s, chosen));
         }
         return !node.holdsShards() || node.member().isEmpty() || s.isDraining(node)
                 ? Optional.empty()

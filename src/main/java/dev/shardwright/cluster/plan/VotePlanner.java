@@ -121,8 +121,7 @@ final class VotePlanner {
         boolean member = context.facts().stream()
                 .flatMap(k -> k.nodes().stream())
                 .anyMatch(n -> n.name().equals(node));
-        return context
-                .node(node)
+        return context.node(node)
                 .map(n -> n.is(Remove) && (member || n.pod().isPresent()))
                 .orElse(member);
     }
@@ -143,8 +142,7 @@ final class VotePlanner {
 
     private boolean isOf(VotingExclusion exclusion, String node) {
         return exclusion.nodeName().equals(node)
-                || context
-                        .node(node)
+                || context.node(node)
                         .filter(n -> PlanContext.isOf(exclusion, n))
                         .isPresent();
     }

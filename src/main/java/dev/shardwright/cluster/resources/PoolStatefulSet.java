@@ -57,7 +57,11 @@ public final class PoolStatefulSet {
 
     /** The existing StatefulSet with another number of nodes. Its pod template does not change. */
     public static StatefulSet resized(
-            ElasticCluster cluster, String pool, StatefulSet existing, int replicas, Optional<Integer> hibernatedReplicas) {
+            ElasticCluster cluster,
+            String pool,
+            StatefulSet existing,
+            int replicas,
+            Optional<Integer> hibernatedReplicas) {
         return build(
                 cluster,
                 pool,

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param warning why the copy is older than the user's Secret
  * @param problem why there is no copy
  */
-public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> problem) {
+public record HttpCertificateCopy(
+        Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> problem) {
 
     /**
      * Updates or keeps the copy.
@@ -73,7 +74,8 @@ public record HttpCertificateCopy(Optional<StoredCertificate> copy, Optional<Pro
     }
 
     private static boolean isMissing(SuppliedCertificate.Defect problem) {
-        return problem == SuppliedCertificate.Defect.CERTIFICATE_MISSING || problem == SuppliedCertificate.Defect.KEY_MISSING;
+        return problem == SuppliedCertificate.Defect.CERTIFICATE_MISSING
+                || problem == SuppliedCertificate.Defect.KEY_MISSING;
     }
 
     /** Nodes can also start with an expired certificate. */

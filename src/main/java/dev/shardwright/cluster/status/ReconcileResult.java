@@ -75,7 +75,9 @@ public record ReconcileResult(
 
     /** Facts that are recent enough to be reported as the current state. */
     Optional<ElasticsearchFacts.Known> facts() {
-        return isShortOutage() ? seen.elasticsearch().known() : seen.elasticsearch().fresh(now, BootstrapView.FRESH);
+        return isShortOutage()
+                ? seen.elasticsearch().known()
+                : seen.elasticsearch().fresh(now, BootstrapView.FRESH);
     }
 
     /** Whether Elasticsearch stopped answering only a moment ago. The last state is then still reported. */

@@ -80,7 +80,8 @@ public final class KibanaYml {
     /** The user in a file that this class created. */
     public static Optional<Login> login(String yml) {
         return YmlSettings.read(yml, USERNAME, String.class)
-                .flatMap(user -> YmlSettings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
+                .flatMap(user ->
+                        YmlSettings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
     }
 
     /** The encryption keys in a file that this class created. */

@@ -31,7 +31,10 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     }
 
     SnapshotRemoval(
-            WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferences references, TargetClusters clusters, Events events) {
+            WorkflowRun<Snapshot, SnapshotStatus> run,
+            SnapshotReferences references,
+            TargetClusters clusters,
+            Events events) {
         this.run = run;
         this.references = references;
         this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);

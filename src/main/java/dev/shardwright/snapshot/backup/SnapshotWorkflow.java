@@ -7,10 +7,10 @@ import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.NewSnapshot;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ErrorText;
@@ -187,8 +187,9 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         for (Instant again = run.now().plus(PAUSE); run.now().isBefore(again); ) {
             run.sleep(Duration.between(run.now(), again));
         }
-        return Optional.of(readSnapshot().orElseThrow(() -> new FailedException(
-                SnapshotReason.SnapshotMissing, "snapshot " + name + " no longer exists in the repository")));
+        return Optional.of(readSnapshot()
+                .orElseThrow(() -> new FailedException(
+                        SnapshotReason.SnapshotMissing, "snapshot " + name + " no longer exists in the repository")));
     }
 
     private Optional<SnapshotInfo> readSnapshot() {

@@ -32,7 +32,9 @@ record OperatorIdentityRule(List<Use> uses) {
                 .filter(description -> description.length == 2 || description.length == 3)
                 .flatMap(description -> CredentialsRule.origin(description[1])
                         .map(origin -> new Use(
-                                description[0], origin, description.length == 3 ? Optional.of(description[2]) : Optional.empty())))
+                                description[0],
+                                origin,
+                                description.length == 3 ? Optional.of(description[2]) : Optional.empty())))
                 .toList());
     }
 

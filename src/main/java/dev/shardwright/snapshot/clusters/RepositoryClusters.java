@@ -34,7 +34,8 @@ public final class RepositoryClusters implements AutoCloseable {
     }
 
     public ClusterResolver.Lookup of(ResourceID id, HasCluster cluster) {
-        return resolver.find(id.getNamespace().orElseThrow(), cluster, secrets.of(id, ClusterResolver.secrets(cluster)));
+        return resolver.find(
+                id.getNamespace().orElseThrow(), cluster, secrets.of(id, ClusterResolver.secrets(cluster)));
     }
 
     /** Stops watching the Secrets of a resource. */

@@ -5,14 +5,14 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexApi.AliasAction;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.selection.Expressions;
@@ -34,8 +34,12 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     /** After so many requests in a row without an answer, the other indices are tried later. */
     private static final int MOST_UNANSWERED = 3;
     /** The cluster has answered, so it may accept the request for other indices. For example, the disk of one node is full. */
-    private static final Set<FailureKind> ANSWERS =
-            EnumSet.of(FailureKind.FORBIDDEN, FailureKind.BUSY, FailureKind.SERVER_ERROR, FailureKind.UNEXPECTED, FailureKind.MALFORMED);
+    private static final Set<FailureKind> ANSWERS = EnumSet.of(
+            FailureKind.FORBIDDEN,
+            FailureKind.BUSY,
+            FailureKind.SERVER_ERROR,
+            FailureKind.UNEXPECTED,
+            FailureKind.MALFORMED);
 
     /** The indices of the source that these names and patterns select. */
     SourceIndices sourceIndices(List<String> selected) {

@@ -32,7 +32,8 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
     private final MigrationReferences references;
     private final MigrationWorkflow migration;
 
-    MigrationDeletion(WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
+    MigrationDeletion(
+            WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.run = run;
         this.references = references;
         this.migration = new MigrationWorkflow(run, references, connections);

@@ -32,7 +32,8 @@ import java.util.concurrent.TimeUnit;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.HOURS))
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
-public final class MigrationReconciler extends WorkflowReconciler<Migration, MigrationStatus, KubernetesMigrationReferences>
+public final class MigrationReconciler
+        extends WorkflowReconciler<Migration, MigrationStatus, KubernetesMigrationReferences>
         implements Cleaner<Migration> {
 
     public MigrationReconciler(

@@ -90,7 +90,11 @@ final class MigrationReport {
 
     /** Writes would be blocked for too long, so the user must decide. */
     MigrationStatus tooSlow(CatchUpStatus progress) {
-        return at(next().catchUp(exceeding(progress)), Phase.Waiting, SnapshotReason.BlockTooLong, blockTooLong(progress));
+        return at(
+                next().catchUp(exceeding(progress)),
+                Phase.Waiting,
+                SnapshotReason.BlockTooLong,
+                blockTooLong(progress));
     }
 
     /** What the user can do when writes would be blocked, or were blocked, for longer than allowed. */

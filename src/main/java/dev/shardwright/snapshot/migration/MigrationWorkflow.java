@@ -62,7 +62,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private final MigrationReferences references;
     private final MigrationClusters clusters;
 
-    MigrationWorkflow(WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
+    MigrationWorkflow(
+            WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.run = run;
         this.references = references;
         this.clusters = new MigrationClusters(
@@ -262,8 +263,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             if (!stillFailed.isEmpty()) {
                 throw new WaitingException(
                         SnapshotReason.StillWritable,
-                        "another client has allowed writes to the source, or created an index: " + ShortList.of(stillFailed)
-                                + ". Writes to them are blocked, too");
+                        "another client has allowed writes to the source, or created an index: "
+                                + ShortList.of(stillFailed) + ". Writes to them are blocked, too");
             }
         }
         int round = CopyRound.number(migration()) + 1;

@@ -23,7 +23,8 @@ final class RoleConflict {
                 .flatMap(first -> message(mine, role, first)));
     }
 
-    private static Optional<SnapshotRepository> identitySource(SnapshotRepository mine, Collection<SnapshotRepository> all) {
+    private static Optional<SnapshotRepository> identitySource(
+            SnapshotRepository mine, Collection<SnapshotRepository> all) {
         List<SnapshotRepository> here = all.stream()
                 .filter(r -> RepositoryConflicts.isSameCluster(r, mine))
                 .toList();

@@ -86,12 +86,16 @@ record Comparison(
                     documents += documentCount.documents();
                     if (!isOurs(record, index, documentCount.uuid())) {
                         unknown.add(new Mismatch(
-                                index, range(should), documentCount.documents(), "it is not the index that was restored"));
+                                index,
+                                range(should),
+                                documentCount.documents(),
+                                "it is not the index that was restored"));
                     } else if (should == null || !should.isCounted()) {
                         unknown.add(new Mismatch(index, null, documentCount.documents(), why(should)));
                     } else {
                         compared++;
-                        if (documentCount.documents() < should.lowest() || documentCount.documents() > should.highest()) {
+                        if (documentCount.documents() < should.lowest()
+                                || documentCount.documents() > should.highest()) {
                             counts.add(new Mismatch(index, range(should), documentCount.documents(), null));
                         }
                     }

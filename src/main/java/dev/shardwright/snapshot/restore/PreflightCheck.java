@@ -3,9 +3,9 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
@@ -146,7 +146,8 @@ final class PreflightCheck {
                 if (!spec.partial() && (!isListed || !missing.isEmpty())) {
                     add(
                             SnapshotReason.SnapshotNotGood,
-                            "the snapshot lacks shards of " + (isListed ? MissingShards.describe(missing) : "some indices")
+                            "the snapshot lacks shards of "
+                                    + (isListed ? MissingShards.describe(missing) : "some indices")
                                     + ": set spec.partial to true to restore these indices without the missing shards,"
                                     + " or select other indices in spec.indices");
                 } else if (!missing.isEmpty()

@@ -1,17 +1,17 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import java.util.EnumSet;
@@ -41,7 +41,8 @@ record RestoreFacts(
         Optional<ClusterCapacity> capacity,
         Optional<ClusterFeatures> features) {
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
-    private static final Set<FailureKind> HIDDEN = EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.UNEXPECTED);
+    private static final Set<FailureKind> HIDDEN =
+            EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.UNEXPECTED);
 
     static RestoreFacts of(TargetCluster cluster, Place place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));

@@ -5,9 +5,9 @@ import dev.shardwright.api.snapshot.ShardProgress;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.IndexShards.Unassigned;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.ShardRecovery;
-import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.workflow.FailedException;
@@ -84,11 +84,14 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** An unassigned shard that does not only wait for others, with the reason. */
     Optional<String> allocationProblem() {
-        return primaries().filter(p -> hasAllocationProblem(p.copy())).findFirst().map(p -> {
-            Unassigned why = p.copy().unassigned().orElseThrow();
-            return "shard " + p.copy().shard() + " of " + p.index() + " is unassigned: " + why.reason() + " ("
-                    + why.allocation() + ")" + (why.details().isEmpty() ? "" : ": " + why.details());
-        });
+        return primaries()
+                .filter(p -> hasAllocationProblem(p.copy()))
+                .findFirst()
+                .map(p -> {
+                    Unassigned why = p.copy().unassigned().orElseThrow();
+                    return "shard " + p.copy().shard() + " of " + p.index() + " is unassigned: " + why.reason() + " ("
+                            + why.allocation() + ")" + (why.details().isEmpty() ? "" : ": " + why.details());
+                });
     }
 
     ShardProgress shardProgress() {

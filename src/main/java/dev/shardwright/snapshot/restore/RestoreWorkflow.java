@@ -164,7 +164,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreProgress progress = progress(record);
         if (!progress.isDone()) {
             throw new WaitingException(
-                    SnapshotReason.ShardsMissing, progress.allocationProblem().orElse("a primary shard is not started yet"));
+                    SnapshotReason.ShardsMissing,
+                    progress.allocationProblem().orElse("a primary shard is not started yet"));
         }
         Comparison comparison =
                 new RestoreVerifier(run, references, clusters, cluster(record.place()), record).compare(progress);

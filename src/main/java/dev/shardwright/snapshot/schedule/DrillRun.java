@@ -114,8 +114,8 @@ record DrillRun(Restore restore, Instant due) {
                 && restore.getSpec().verification() != Verification.None
                 && !restore.getSpec().dryRun()
                 && succeeded()
-                        .filter(c ->
-                                "True".equals(c.getStatus()) && VERIFIED.stream().anyMatch(reason -> reason.isOf(c)))
+                        .filter(c -> "True".equals(c.getStatus())
+                                && VERIFIED.stream().anyMatch(reason -> reason.isOf(c)))
                         .isPresent();
     }
 

@@ -128,7 +128,8 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                     SnapshotReason.InvalidSchedule,
                     "spec.schedule or spec.timeZone is not valid: no snapshots are taken");
         }
-        Optional<Run> inProgress = view.runs().stream().filter(Run::isInProgress).findFirst();
+        Optional<Run> inProgress =
+                view.runs().stream().filter(Run::isInProgress).findFirst();
         if (inProgress.isPresent() && !view.repositoryState().isReady()) {
             return new State(
                     "False",
@@ -147,7 +148,8 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                         "False",
                         SnapshotReason.NoRunYet,
                         "no run has ended yet: there is no snapshot that you could restore"));
-        return inProgress.filter(run ->
+        return inProgress
+                .filter(run ->
                         last.filter(result -> result.due().isAfter(run.due())).isEmpty())
                 .map(run -> new State(
                         state.status(),

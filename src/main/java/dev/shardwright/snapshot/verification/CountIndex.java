@@ -2,8 +2,8 @@ package dev.shardwright.snapshot.verification;
 
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
-import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
-import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
 import java.util.List;
 import java.util.Optional;
 

@@ -55,7 +55,8 @@ class AutoscaledSizesTest {
     @Test
     void clusterWithoutAutoscalingIsTheVeryOneThatWasAskedFor() {
         ElasticCluster cluster = Fixtures.cluster();
-        assertThat(AutoscaledSizes.applyTo(cluster, World.settled(cluster).see())).isEqualTo(cluster);
+        assertThat(AutoscaledSizes.applyTo(cluster, World.settled(cluster).see()))
+                .isEqualTo(cluster);
     }
 
     @Test
@@ -125,7 +126,10 @@ class AutoscaledSizesTest {
             kept.claim("data", i, Optional.of(Fixtures.UUID));
         }
         kept.claim("data", 4, Optional.empty());
-        assertThat(AutoscaledSizes.applyTo(asked, kept.see()).getSpec().pool("data").orElseThrow())
+        assertThat(AutoscaledSizes.applyTo(asked, kept.see())
+                        .getSpec()
+                        .pool("data")
+                        .orElseThrow())
                 .returns(4, p -> p.replicas());
         assertThat(AutoscaledSizes.applyTo(asked, new World(asked).see())
                         .getSpec()

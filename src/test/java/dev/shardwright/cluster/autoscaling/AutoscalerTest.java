@@ -300,7 +300,8 @@ class AutoscalerTest {
                 Arguments.of(
                         "heard half a minute ago", (Consumer<Scaled>) s -> s.says(a -> a.age(Duration.ofSeconds(30)))),
                 Arguments.of("no master", (Consumer<Scaled>) s -> s.says(a -> a.master(null))),
-                Arguments.of("one failed poll", (Consumer<Scaled>) s -> s.scene(x -> x.failing(FailureKind.TIMED_OUT))));
+                Arguments.of(
+                        "one failed poll", (Consumer<Scaled>) s -> s.scene(x -> x.failing(FailureKind.TIMED_OUT))));
     }
 
     @ParameterizedTest(name = "{0}: {2}")

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.FailureKind;
 import static dev.shardwright.cluster.Fixtures.MASTERS;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
@@ -21,6 +20,7 @@ import dev.shardwright.cluster.observation.PrepareReport;
 import dev.shardwright.cluster.observation.PrepareReport.Offer;
 import dev.shardwright.cluster.plan.BootstrapView.Claim;
 import dev.shardwright.elasticsearch.ClusterHealth.Status;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

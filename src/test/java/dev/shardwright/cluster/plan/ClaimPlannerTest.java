@@ -1,11 +1,11 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.FailureKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
@@ -110,9 +110,8 @@ class ClaimPlannerTest {
 
     @Test
     void claimsAreNotRelabelledWithoutProof() {
-        for (ElasticsearchFacts facts : Stream.of(FailureKind.values())
-                .map(Fixtures::trouble)
-                .toList()) {
+        for (ElasticsearchFacts facts :
+                Stream.of(FailureKind.values()).map(Fixtures::trouble).toList()) {
             assertThat(shaped(scene().unlabelled("es-data-1").facts(facts))).isEmpty();
         }
         assertThat(shaped(scene().unlabelled("es-data-1"))).hasSize(1);

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.FailureKind;
 import static dev.shardwright.cluster.Fixtures.MASTERS;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
@@ -16,6 +15,7 @@ import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.elasticsearch.ClusterHealth.Status;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ConfigMap;

@@ -65,7 +65,8 @@ class MasterMajorityTest {
     @Test
     void masterThatStartsSlowly() {
         lostBut(p -> p.reports("present", "none")
-                .runningSince(NOW.minus(MasterMajority.GRACE_PERIOD).plusSeconds(1).toString()));
+                .runningSince(
+                        NOW.minus(MasterMajority.GRACE_PERIOD).plusSeconds(1).toString()));
     }
 
     @Test

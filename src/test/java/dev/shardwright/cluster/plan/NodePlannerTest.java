@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.FailureKind;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static dev.shardwright.cluster.Fixtures.UUID;
@@ -16,6 +15,7 @@ import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.elasticsearch.ClusterHealth.Status;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -196,9 +196,7 @@ class NodePlannerTest {
 
     static Stream<Arguments> membershipUnknown() {
         return Stream.concat(
-                Stream.of(FailureKind.values())
-                        .map(Fixtures::trouble)
-                        .map(Arguments::of),
+                Stream.of(FailureKind.values()).map(Fixtures::trouble).map(Arguments::of),
                 Stream.of(
                         Arguments.of(ElasticsearchFacts.NONE),
                         Arguments.of(Fixtures.facts(

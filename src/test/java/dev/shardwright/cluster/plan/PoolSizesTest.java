@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.FailureKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -13,6 +12,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import java.util.List;
 import java.util.Map;
@@ -72,10 +72,7 @@ class PoolSizesTest {
                 .says(a -> a.shards("logs/0: es-data-3 es-data-2"));
         assertThat(shrinking.sizes()).containsEntry("data", 4);
         assertThat(shrinking.node("es-data-3").intent()).isEqualTo(Intent.Remove);
-        assertThat(shrinking
-                        .failing(FailureKind.UNREACHABLE)
-                        .sizes())
-                .containsEntry("data", 4);
+        assertThat(shrinking.failing(FailureKind.UNREACHABLE).sizes()).containsEntry("data", 4);
         Scene noRoom = Scene.running(MASTERS, "old 3 data", "data 3 data")
                 .wants(MASTERS, "data 3 data")
                 .withoutStatefulSet("data");
@@ -171,7 +168,9 @@ class PoolSizesTest {
     void sleepTakesAllPodsAndRemembersTheirNumber() {
         Plan plan = Scene.running(MASTERS, DATA).wantsWith("hibernate: true").plan();
         assertThat(plan.pools()).extracting(PoolTarget::replicas).containsExactly(0, 0);
-        assertThat(plan.pools()).extracting(PoolTarget::hibernatedReplicas).containsExactly(Optional.of(3), Optional.of(2));
+        assertThat(plan.pools())
+                .extracting(PoolTarget::hibernatedReplicas)
+                .containsExactly(Optional.of(3), Optional.of(2));
         assertThat(plan.elasticsearchSteps()).as("nothing is drained").isEmpty();
         assertThat(plan.actions()).isEmpty();
     }
@@ -183,7 +182,9 @@ class PoolSizesTest {
             assertThat(n.intent()).isEqualTo(Intent.Keep);
             assertThat(n.message()).contains("spec.hibernate is true");
         });
-        assertThat(plan.pools()).extracting(PoolTarget::hibernatedReplicas).containsExactly(Optional.of(3), Optional.of(2));
+        assertThat(plan.pools())
+                .extracting(PoolTarget::hibernatedReplicas)
+                .containsExactly(Optional.of(3), Optional.of(2));
         assertThat(dropped(asleep().wantsWith("hibernate: true"))).isFalse();
     }
 
@@ -193,7 +194,9 @@ class PoolSizesTest {
                 .statefulSets(s -> {
                     s.getMetadata()
                             .getAnnotations()
-                            .put(Labels.HIBERNATED_REPLICAS, String.valueOf(s.getSpec().getReplicas()));
+                            .put(
+                                    Labels.HIBERNATED_REPLICAS,
+                                    String.valueOf(s.getSpec().getReplicas()));
                     s.getSpec().setReplicas(0);
                     s.getStatus().setReplicas(0);
                 });

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.FailureKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
@@ -8,11 +7,12 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.Deprecations;
 import dev.shardwright.elasticsearch.Deprecations.Issue;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import dev.shardwright.elasticsearch.UpgradeFacts.Index;
 import java.time.Duration;
@@ -117,9 +117,7 @@ class UpgradeRuleTest {
 
     private static UpgradeReading failing(Duration lasting) {
         return new UpgradeReading(
-                NOW,
-                NOW.minus(lasting),
-                Reply.failure(FailureKind.SERVER_ERROR, "es answered with status 500."));
+                NOW, NOW.minus(lasting), Reply.failure(FailureKind.SERVER_ERROR, "es answered with status 500."));
     }
 
     @Test

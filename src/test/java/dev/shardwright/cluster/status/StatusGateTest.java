@@ -95,24 +95,33 @@ class StatusGateTest {
         assertThat(EventReport.changedConditions(List.of(), List.of(unready)))
                 .as("not yet ready is no news")
                 .isEmpty();
-        assertThat(EventReport.changedConditions(List.of(unready), List.of(ready))).containsExactly(ready);
-        assertThat(EventReport.changedConditions(List.of(ready), List.of(ready))).isEmpty();
-        assertThat(EventReport.changedConditions(List.of(ready), List.of(unready))).containsExactly(unready);
-        assertThat(EventReport.changedConditions(List.of(unready), List.of(condition("Ready", "False", "NodesMissing"))))
+        assertThat(EventReport.changedConditions(List.of(unready), List.of(ready)))
+                .containsExactly(ready);
+        assertThat(EventReport.changedConditions(List.of(ready), List.of(ready)))
+                .isEmpty();
+        assertThat(EventReport.changedConditions(List.of(ready), List.of(unready)))
+                .containsExactly(unready);
+        assertThat(EventReport.changedConditions(
+                        List.of(unready), List.of(condition("Ready", "False", "NodesMissing"))))
                 .isEmpty();
         Condition red = condition("Ready", "False", "HealthRed");
-        assertThat(EventReport.changedConditions(List.of(unready), List.of(red))).containsExactly(red);
+        assertThat(EventReport.changedConditions(List.of(unready), List.of(red)))
+                .containsExactly(red);
 
         Condition fine = condition("Stalled", "False", "NoActionNeeded");
         Condition stalled = condition("Stalled", "True", "InvalidSpec");
         assertThat(EventReport.changedConditions(List.of(), List.of(fine))).isEmpty();
-        assertThat(EventReport.changedConditions(List.of(fine), List.of(stalled))).containsExactly(stalled);
-        assertThat(EventReport.changedConditions(List.of(stalled), List.of(fine))).containsExactly(fine);
+        assertThat(EventReport.changedConditions(List.of(fine), List.of(stalled)))
+                .containsExactly(stalled);
+        assertThat(EventReport.changedConditions(List.of(stalled), List.of(fine)))
+                .containsExactly(fine);
 
         Condition formed = condition("Bootstrapped", "True", "Formed");
-        assertThat(EventReport.changedConditions(List.of(condition("Bootstrapped", "False", "Forming")), List.of(formed)))
+        assertThat(EventReport.changedConditions(
+                        List.of(condition("Bootstrapped", "False", "Forming")), List.of(formed)))
                 .containsExactly(formed);
-        assertThat(EventReport.changedConditions(List.of(), List.of(condition("Reconciling", "True", "ChangesPending"))))
+        assertThat(EventReport.changedConditions(
+                        List.of(), List.of(condition("Reconciling", "True", "ChangesPending"))))
                 .isEmpty();
     }
 

@@ -69,7 +69,8 @@ class StatusReportTest {
                 .offer(MASTERS)
                 .pod(Pods.of(fresh, "master", 0).running().build())
                 .facts(new ElasticsearchFacts(
-                        Optional.empty(), Fixtures.trouble(FailureKind.NO_MASTER).pollFailure()));
+                        Optional.empty(),
+                        Fixtures.trouble(FailureKind.NO_MASTER).pollFailure()));
         ElasticClusterStatus status = status(fresh, world);
         is(status, "Ready", "False", "NotFormed");
         is(status, "Bootstrapped", "False", "Forming");

@@ -148,7 +148,8 @@ class RepositoryTypesTest {
         account.remove(missing);
         String text = missing.equals("json") ? "access_key=1" : new JsonMapper().writeValueAsString(account);
         Map<String, String> secret = missing.equals("all") ? Map.of() : Map.of("credentials_file", text);
-        assertThat(type(repository("gcs: {bucket: b}")).problem(secret).isEmpty()).isEqualTo(missing.isEmpty());
+        assertThat(type(repository("gcs: {bucket: b}")).problem(secret).isEmpty())
+                .isEqualTo(missing.isEmpty());
         account.put("private_key", pem.replaceFirst("M", "-"));
         assertThat(type(repository("gcs: {bucket: b}"))
                         .problem(Map.of("credentials_file", new JsonMapper().writeValueAsString(account))))

@@ -17,7 +17,8 @@ final class Wanted {
     }
 
     private static boolean serves(NodePool pool, String role) {
-        List<String> words = pool.roles().stream().map(NodeRole::elasticsearchName).toList();
+        List<String> words =
+                pool.roles().stream().map(NodeRole::elasticsearchName).toList();
         return words.contains(role) || (role.startsWith("data_") && words.contains("data"));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.snapshot.verification.Counts;
-import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.DocumentCount;
+import dev.shardwright.snapshot.verification.IndexCount;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

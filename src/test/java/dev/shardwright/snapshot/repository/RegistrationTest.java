@@ -93,7 +93,8 @@ class RegistrationTest {
                 .contains("spec.settings: " + key);
         assertThat(Registration.problem(s3.settings(Map.of("compress", "x")).build()))
                 .isEmpty();
-        assertThat(Registration.problem(repo("r").settings(Map.of("location", "x")).build()))
+        assertThat(Registration.problem(
+                        repo("r").settings(Map.of("location", "x")).build()))
                 .contains("spec.settings: location cannot be set here. Use the fields of spec.fs instead");
     }
 

@@ -63,14 +63,16 @@ class RepositoryConflictsTest {
                 repo("a").in("else").outside(true).called("mine").age(60).s3(bucket(null, null, null, null));
         SnapshotRepository mine = in(null, null).outside(true).build();
         assertThat(RepositoryConflicts.other(mine, List.of(claim.build()))).isEmpty();
-        assertThat(RepositoryConflicts.nameConflict(mine, List.of(claim.build()))).isEmpty();
+        assertThat(RepositoryConflicts.nameConflict(mine, List.of(claim.build())))
+                .isEmpty();
         SnapshotRepository changed = verified(claim.s3(bucket(null, "own", null, null)));
         changed.setSpec(claim.build().getSpec());
         assertThat(RepositoryConflicts.other(mine, List.of(changed)))
                 .as("verified elsewhere")
                 .isEmpty();
         assertThat(RepositoryConflicts.other(mine, List.of(verified(claim)))).isPresent();
-        assertThat(RepositoryConflicts.nameConflict(mine, List.of(verified(claim)))).isPresent();
+        assertThat(RepositoryConflicts.nameConflict(mine, List.of(verified(claim))))
+                .isPresent();
         assertThat(RepositoryConflicts.other(mine, List.of(claim.in("ns").build())))
                 .isPresent();
     }
@@ -113,7 +115,8 @@ class RepositoryConflictsTest {
                 repo("older").in(namespace).outside(outside).called(called).age(60));
         assertThat(RepositoryConflicts.nameConflict(mine, List.of(mine, older)).isPresent())
                 .isEqualTo(taken);
-        assertThat(RepositoryConflicts.nameConflict(older, List.of(mine, older))).isEmpty();
+        assertThat(RepositoryConflicts.nameConflict(older, List.of(mine, older)))
+                .isEmpty();
     }
 
     private static SnapshotInfo taken(Map<String, String> metadata) {
@@ -122,10 +125,13 @@ class RepositoryConflictsTest {
 
     @Test
     void aSnapshotOfAnotherClusterTellsOfAnotherWriter() {
-        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of())), "me")).isEmpty();
-        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
+        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of())), "me"))
                 .isEmpty();
-        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me")
+        assertThat(RepositoryConflicts.snapshotOfOtherCluster(
+                        List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
+                .isEmpty();
+        assertThat(RepositoryConflicts.snapshotOfOtherCluster(
+                                List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me")
                         .orElseThrow())
                 .contains("snapshot s", "(you)", "allowSecondWriter");
     }

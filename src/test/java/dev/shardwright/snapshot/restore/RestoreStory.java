@@ -11,9 +11,9 @@ import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
+import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;
-import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.workflow.StoppedException;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -137,7 +137,8 @@ final class RestoreStory extends RestoreWorld {
             }
             cluster.stored.put(index.name, index);
             settingsThen.put(index.name, settings);
-            IndexCount count = IndexCount.exactly(new DocumentCount(index.uuid, index.documents.size(), index.operations))
+            IndexCount count = IndexCount.exactly(
+                            new DocumentCount(index.uuid, index.documents.size(), index.operations))
                     .remembering(
                             samples
                                     ? index.documents.values().stream()

@@ -1,14 +1,14 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.ClusterRef;
+import dev.shardwright.elasticsearch.ClusterCapacity;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.ClusterFeatures.DataNode;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ClusterCapacity;
-import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.SnapshotInfo;
@@ -18,9 +18,9 @@ import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;
-import dev.shardwright.snapshot.verification.DocumentCount;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

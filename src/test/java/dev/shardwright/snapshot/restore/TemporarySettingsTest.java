@@ -42,7 +42,8 @@ class TemporarySettingsTest {
 
     @Test
     void othersAreFine() {
-        assertThat(TemporarySettings.problem(Map.of("translog.durability", "async", "number_of_replicas", 0, "y", true)))
+        assertThat(TemporarySettings.problem(
+                        Map.of("translog.durability", "async", "number_of_replicas", 0, "y", true)))
                 .isEmpty();
         assertThat(TemporarySettings.problem(Map.of())).isEmpty();
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import java.util.ArrayList;

@@ -25,8 +25,8 @@ class CountsFileTest {
         Chance chance = new Chance(3);
         Map<String, IndexCount> all = new TreeMap<>();
         for (int i = 0; i < indices; i++) {
-            DocumentCount tally =
-                    new DocumentCount(chance.identity(), chance.between(0, 1_000_000_000), chance.between(0, 1_000_000_000));
+            DocumentCount tally = new DocumentCount(
+                    chance.identity(), chance.between(0, 1_000_000_000), chance.between(0, 1_000_000_000));
             all.put(
                     ".ds-logs-application.something-production-2026.05." + i,
                     chance.percent(10)
@@ -63,7 +63,10 @@ class CountsFileTest {
     @Test
     void countsOfBeforeAreReadAsSuch() {
         Counts counts = new Counts(
-                "s", List.of("a"), Map.of("a", IndexCount.before(1, new DocumentCount("u", 5, 6))), "2026-05-01T12:00:00Z");
+                "s",
+                List.of("a"),
+                Map.of("a", IndexCount.before(1, new DocumentCount("u", 5, 6))),
+                "2026-05-01T12:00:00Z");
         assertThat(CountsFile.read(CountsFile.of(META, counts))).contains(counts);
     }
 

@@ -19,8 +19,8 @@ class IndexCountTest {
         "  0,   0,  3,   0,   1",
     })
     void theNumberLiesBetweenWhatBothCountsAllow(long before, long after, long between, long lowest, long highest) {
-        IndexCount count =
-                IndexCount.before(2, new DocumentCount("u", before, 1000)).after(new DocumentCount("u", after, 1000 + between));
+        IndexCount count = IndexCount.before(2, new DocumentCount("u", before, 1000))
+                .after(new DocumentCount("u", after, 1000 + between));
         assertThat(count.isCounted()).isTrue();
         assertThat(count.lowest()).isEqualTo(lowest);
         assertThat(count.highest()).isEqualTo(highest);
@@ -53,7 +53,8 @@ class IndexCountTest {
         "u,  99, 1000, contradict each other,               fewer documents though nothing was deleted",
     })
     void whatCannotBeIsNotCounted(String uuid, long after, long operations, String why, String name) {
-        IndexCount count = IndexCount.before(1, new DocumentCount("u", 100, 1000)).after(new DocumentCount(uuid, after, operations));
+        IndexCount count = IndexCount.before(1, new DocumentCount("u", 100, 1000))
+                .after(new DocumentCount(uuid, after, operations));
         assertThat(count.isCounted()).isFalse();
         assertThat(count.uncounted()).contains(why);
         assertThat(count.lowest()).isNull();
@@ -63,6 +64,7 @@ class IndexCountTest {
     void whatWasNotCountedBeforeIsNotAfter() {
         IndexCount closed = IndexCount.uncounted("it is closed");
         assertThat(closed.after(new DocumentCount("u", 1, 1))).isEqualTo(closed);
-        assertThat(IndexCount.before(1, new DocumentCount("u", 1, 1)).isCounted()).isFalse();
+        assertThat(IndexCount.before(1, new DocumentCount("u", 1, 1)).isCounted())
+                .isFalse();
     }
 }

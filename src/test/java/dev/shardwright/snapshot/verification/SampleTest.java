@@ -7,8 +7,8 @@ import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.lang.reflect.Proxy;
@@ -44,8 +44,8 @@ class SampleTest {
 
     @Test
     void documentsAreRememberedByHalfOfTheirHash() {
-        DataApi api =
-                drawing(index -> Reply.answer(new Outcome.Accepted<>(List.of(document("1"), document("x".repeat(65))))));
+        DataApi api = drawing(
+                index -> Reply.answer(new Outcome.Accepted<>(List.of(document("1"), document("x".repeat(65))))));
         assertThat(Sample.read(api, "a", 2).asOptional().orElseThrow())
                 .contains(List.of(new Sample("1", null, 7, 2, "0123456789abcdef0123456789abcdef")));
     }
