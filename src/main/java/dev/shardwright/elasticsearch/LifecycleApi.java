@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Requests that look after old indices, to any Elasticsearch since 7.10 or OpenSearch. The same rules apply as for
+ * Requests that manage old indices, to any Elasticsearch since 7.10 or OpenSearch. The same rules apply as for
  * {@link IndexApi}.
  */
 public interface LifecycleApi {

@@ -11,7 +11,7 @@ public sealed interface Outcome<T> {
     /** The server refused the request. */
     record Refused<T>(ErrorResponse error) implements Outcome<T> {}
 
-    /** The result of the next request if this one was granted, otherwise the same failure or refusal. */
+    /** The result of the next request if this one was accepted, otherwise the same failure or refusal. */
     static <A, B> Reply<Outcome<B>> then(Reply<Outcome<A>> reply, Function<A, Reply<Outcome<B>>> next) {
         return reply.then(outcome -> switch (outcome) {
             case Refused<A>(var why) -> Reply.answer(new Refused<>(why));

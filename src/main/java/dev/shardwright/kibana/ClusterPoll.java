@@ -52,7 +52,7 @@ final class ClusterPoll {
     record State(SortedSet<ElasticVersion> versions, boolean red, boolean accepted, Optional<Boolean> savedObjects) {}
 
     /**
-     * The last answer to this question; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
+     * The last answer to this query; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
      * again.
      */
     Optional<Reply<State>> latest(ResourceID kibana, Query query, Duration lasts) {

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** One reconcile of one Kibana: asks the rules, writes its objects, and creates its status. */
+/** One reconcile of one Kibana: checks the rules, writes its objects, and creates its status. */
 final class KibanaReconciliation {
     /** How long an answer of the cluster is valid while nothing changes. */
     private static final Duration STEADY = Duration.ofMinutes(1);

@@ -54,7 +54,7 @@ public final class BackgroundReads<T> {
     /**
      * The last result; empty if there is none yet. If it is older than {@code lasts}, the request is sent again.
      *
-     * @param query what is asked: a result for another question is not used
+     * @param query what is asked: a result for another query is not used
      * @param request gets the last result, and returns the new one
      */
     public synchronized Optional<T> read(
@@ -78,7 +78,7 @@ public final class BackgroundReads<T> {
         } catch (RuntimeException e) {
             LOG.error("internal error while reading data about {}", resource, e);
         }
-        // Otherwise, the resource was deleted, or there is another question.
+        // Otherwise, the resource was deleted, or there is another query.
         boolean wanted =
                 entries.replace(resource, started, new Entry<>(started.query(), result, clock.instant(), false));
         if (wanted && !result.map(meaning).equals(before.map(meaning))) {

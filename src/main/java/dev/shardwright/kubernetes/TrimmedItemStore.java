@@ -23,7 +23,7 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
         this(object -> {});
     }
 
-    /** @param trimmer takes more away from each object */
+    /** @param trimmer removes more fields from each object */
     public TrimmedItemStore(Consumer<? super R> trimmer) {
         super(Cache::metaNamespaceKeyFunc);
         this.trimmer = trimmer;

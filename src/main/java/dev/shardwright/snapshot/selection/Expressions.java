@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Names as users list them: plain ones, patterns with {@code *}, and a leading {@code -} that takes out what those before it
- * brought in. No list at all stands for everything that is not hidden.
+ * Names as users list them: plain ones, patterns with {@code *}, and a leading {@code -} that excludes what earlier
+ * entries have selected. An empty list selects everything that is not hidden.
  *
  * @param list in the user's order
  */
@@ -23,7 +23,7 @@ public record Expressions(List<String> list) {
     /**
      * Whether an index is selected, by its own name or by that of an alias.
      *
-     * @param aliases bring it in by their full names, and take it out by patterns too
+     * @param aliases select it by their full names, and exclude it by patterns too
      */
     public boolean mean(String name, List<String> aliases, boolean hidden) {
         boolean in = list.isEmpty() && !hidden;
@@ -38,7 +38,7 @@ public record Expressions(List<String> list) {
         return in;
     }
 
-    /** The names that are listed as such: they should be there. */
+    /** The names without patterns and exclusions. They should exist. */
     public Stream<String> plainNames() {
         return list.stream().filter(e -> !e.startsWith("-") && !isPattern(e));
     }

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a list of names stands for on one cluster.
+ * What a list of names selects on one cluster.
  *
  * @param names   indices and data streams to ask for by name; those that belong to a data stream are not listed again
  * @param indices every index in it, those of data streams included
- * @param missing names that are listed and stand for nothing
+ * @param missing names that are listed and select nothing
  * @param system  names that are listed and stand for system indices, which the server stores only with their feature
  */
 public record Selection(List<String> names, List<IndexDetails> indices, List<String> missing, List<String> system) {
@@ -52,9 +52,9 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
     }
 
     /**
-     * Finds out. Aliases stand for their indices.
+     * Resolves the names. Aliases select their indices.
      *
-     * @param features whether the server stores system indices only with their feature: then no pattern means them
+     * @param features whether the server stores system indices only with their feature: then no pattern selects them
      */
     public static Selection of(
             Expressions wanted, List<IndexDetails> indices, List<DataStreamInfo> streams, boolean features) {
