@@ -10,9 +10,9 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.NodeLossRule;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.UsableFacts;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.Roles;
-import dev.shardwright.elasticsearch.Room.Watermark;
 import dev.shardwright.kubernetes.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -54,7 +54,7 @@ final class CapacityWatch {
     Optional<CapacityRisk> of(ElasticCluster cluster, Observation seen, Plan plan, Instant now) {
         ResourceID id = ResourceID.fromResource(cluster);
         Optional<Assessment> before = Optional.ofNullable(last.get(id));
-        if (plan.isSettled() && !plan.isAsleep()) {
+        if (plan.isSettled() && !plan.isHibernated()) {
             UsableFacts.of(seen, plan.bootstrap(), now)
                     .filter(known -> before.filter(b -> read(known).isBefore(b.at().plus(BETWEEN)))
                             .isEmpty())

@@ -42,8 +42,4 @@ public record ShardCopy(
     public boolean isMoving() {
         return state == State.RELOCATING || state == State.INITIALIZING;
     }
-
-    public boolean isOfSameShard(ShardCopy other) {
-        return shard == other.shard && index.equals(other.index);
-    }
 }

@@ -3,13 +3,13 @@ package dev.shardwright.kibana;
 import dev.shardwright.elasticsearch.Authentication;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.HttpData;
 import dev.shardwright.elasticsearch.HttpElasticsearch;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Target;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kubernetes.BackgroundReads;
 import dev.shardwright.kubernetes.ElasticVersion;
@@ -40,7 +40,7 @@ final class ClusterPoll {
      * @param login a user that every node must accept; empty if there is none to check
      * @param savedObjects whether to look for saved objects
      */
-    record Question(Target target, Optional<Login> login, boolean savedObjects) {}
+    record Query(Target target, Optional<Login> login, boolean savedObjects) {}
 
     /**
      * The state of the cluster.
@@ -52,42 +52,42 @@ final class ClusterPoll {
     record State(SortedSet<ElasticVersion> versions, boolean red, boolean accepted, Optional<Boolean> savedObjects) {}
 
     /**
-     * The last answer to this question; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
+     * The last answer to this query; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
      * again.
      */
-    Optional<Reply<State>> latest(ResourceID kibana, Question question, Duration lasts) {
-        return answers.read(kibana, question, lasts, before -> ask(question));
+    Optional<Reply<State>> latest(ResourceID kibana, Query query, Duration lasts) {
+        return answers.read(kibana, query, lasts, before -> ask(query));
     }
 
     void forget(ResourceID kibana) {
         answers.forget(kibana);
     }
 
-    private static Reply<State> ask(Question question) {
-        try (HttpElasticsearch cluster = new HttpElasticsearch(question.target())) {
-            return cluster.health().then(health -> cluster.versions().then(nodes -> state(question, health, nodes)));
+    private static Reply<State> ask(Query query) {
+        try (HttpElasticsearch cluster = new HttpElasticsearch(query.target())) {
+            return cluster.health().then(health -> cluster.versions().then(nodes -> state(query, health, nodes)));
         } catch (RuntimeException e) { // for example, ca.crt has no certificate
-            return Reply.failure(Problem.UNEXPECTED, String.valueOf(e.getMessage()));
+            return Reply.failure(FailureKind.UNEXPECTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Reply<State> state(Question question, ClusterHealth health, List<NodeVersion> nodes) {
+    private static Reply<State> state(Query query, ClusterHealth health, List<NodeVersion> nodes) {
         List<ElasticVersion> versions = nodes.stream()
                 .flatMap(node -> ElasticVersion.parse(node.version()).stream())
                 .toList();
         if (versions.isEmpty() || versions.size() < health.numberOfNodes()) {
             return Reply.failure(
-                    Problem.MALFORMED,
+                    FailureKind.MALFORMED,
                     "only " + versions.size() + " of " + health.numberOfNodes() + " nodes report their version");
         }
-        boolean accepted = question.login()
-                .filter(login -> !isAccepted(question.target(), login))
+        boolean accepted = query.login()
+                .filter(login -> !isAccepted(query.target(), login))
                 .isEmpty();
         return Reply.answer(new State(
                 new TreeSet<>(versions),
                 health.status() == ClusterHealth.Status.RED,
                 accepted,
-                question.savedObjects() ? savedObjects(question.target()) : Optional.empty()));
+                query.savedObjects() ? savedObjects(query.target()) : Optional.empty()));
     }
 
     /** Each node loads new users by itself, within about two minutes. */
@@ -112,14 +112,14 @@ final class ClusterPoll {
         return answers.stream().anyMatch(answer -> answer.asOptional().isPresent())
                 && answers.stream()
                         .noneMatch(answer -> answer instanceof Reply.Failure<ClusterHealth>(var problem, var message)
-                                && (problem == Problem.UNAUTHORIZED || problem == Problem.FORBIDDEN));
+                                && (problem == FailureKind.UNAUTHORIZED || problem == FailureKind.FORBIDDEN));
     }
 
     private static Optional<Boolean> savedObjects(Target target) {
         try (HttpData cluster = new HttpData(target)) {
-            return cluster.indices(INDICES).asOptional().flatMap(verdict -> switch (verdict) {
-                case Verdict.Granted<List<IndexDetails>>(var found) -> Optional.of(!found.isEmpty());
-                case Verdict.Refused<List<IndexDetails>> refused -> Optional.<Boolean>empty();
+            return cluster.indices(INDICES).asOptional().flatMap(outcome -> switch (outcome) {
+                case Outcome.Accepted<List<IndexDetails>>(var found) -> Optional.of(!found.isEmpty());
+                case Outcome.Refused<List<IndexDetails>> refused -> Optional.<Boolean>empty();
             });
         }
     }

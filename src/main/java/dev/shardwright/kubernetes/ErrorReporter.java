@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -121,16 +120,6 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
-    /** Runs the cleanup of a resource that is being deleted. The framework does not report its errors. */
-    public DeleteControl cleanup(R resource, Context<R> context, Supplier<DeleteControl> cleanup) {
-        try {
-            return cleanup.get();
-        } catch (RuntimeException e) {
-            return DeleteControl.noFinalizerRemoval()
-                    .rescheduleAfter(report(resource, context, e).toMillis());
-        }
-    }
-
     /** Reports an error that the framework does not see. Returns the pause before the next attempt. */
     public Duration report(R resource, Context<R> context, Throwable error) {
         if (error instanceof KubernetesClientException refusal) {
@@ -142,10 +131,10 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
     }
 
     private Duration refused(R resource, Context<R> context, KubernetesClientException error) {
-        boolean lasting = Rejection.is(error);
+        boolean permanent = Rejection.is(error);
         Duration pause = pause(resource);
         String message = Rejection.message(error);
-        if (lasting) {
+        if (permanent) {
             String text = "The API server refuses a request that this resource needs: %s. The operator tries again with"
                     + " growing pauses of up to a minute.";
             write(resource, context, ConditionType.Stalled, ConditionReason.Rejected, text.formatted(message));

@@ -1,6 +1,5 @@
 package dev.shardwright.kubernetes;
 
-import dev.shardwright.api.Copies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public final class Labels {
     public static final String VERSION = Names.GROUP + "/version";
 
     /** Annotation on a StatefulSet without pods: how many nodes it had before the cluster was hibernated. */
-    public static final String ASLEEP = Names.GROUP + "/hibernated-replicas";
+    public static final String HIBERNATED_REPLICAS = Names.GROUP + "/hibernated-replicas";
 
     /**
      * Annotation on the claim of a master node that will be removed: the operator excluded the node from voting. The
@@ -172,7 +171,20 @@ public final class Labels {
         return wrapped ? label.substring(1, label.length() - 1) : label;
     }
 
+    public static Optional<String> label(HasMetadata object, String name) {
+        return Optional.ofNullable(object.getMetadata().getLabels()).map(labels -> labels.get(name));
+    }
+
+    public static Optional<String> annotation(HasMetadata object, String name) {
+        return Optional.ofNullable(object.getMetadata().getAnnotations()).map(annotations -> annotations.get(name));
+    }
+
+    /** The pool of a pod or a volume claim; an empty text if it has none. */
+    public static String pool(HasMetadata object) {
+        return label(object, POOL).orElse("");
+    }
+
     public static boolean isTrue(HasMetadata object, String annotation) {
-        return "true".equals(Copies.of(object.getMetadata().getAnnotations()).get(annotation));
+        return annotation(object, annotation).filter("true"::equals).isPresent();
     }
 }

@@ -7,15 +7,15 @@ import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.lifecycle.LifecyclePlan.Failure;
 import dev.shardwright.lifecycle.Step.Action;
@@ -69,14 +69,14 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             Set.of(SnapshotReason.Refused, SnapshotReason.UnexpectedAnswer);
 
     private final WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run;
-    private final References references;
+    private final LifecycleReferences references;
     private final TargetCluster cluster;
     private final Map<String, Failure> failures;
 
     /** @param failures the changes that have failed, by {@link Step#key} */
     LifecycleWorkflow(
             WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run,
-            References references,
+            LifecycleReferences references,
             TargetClusters clusters,
             Map<String, Failure> failures) {
         this.run = run;
@@ -95,8 +95,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         ParsedSpec parsed = ParsedSpec.of(spec);
         if (isDeletionPending()) {
             run.repeatAfter(BUSY);
-        } else if (!parsed.flaws().isEmpty()) {
-            run.write(report().idle("False", LifecycleReason.InvalidSpec, String.join("; ", parsed.flaws())));
+        } else if (!parsed.problems().isEmpty()) {
+            run.write(report().idle("False", LifecycleReason.InvalidSpec, String.join("; ", parsed.problems())));
             run.repeatAfter(LATEST);
         } else if (spec.paused()) {
             run.write(report().idle("True", LifecycleReason.Paused, "spec.paused is true: nothing is changed"));
@@ -203,10 +203,10 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
      */
     private void optimize(Step step, LifecyclePlan plan) {
         IndexDetails index = step.index();
-        Room room = cluster.ask(DataApi::room);
+        ClusterCapacity capacity = cluster.ask(DataApi::capacity);
         Optional<String> obstacle = cluster.require(api -> api.segments(List.of(index.name()))).stream()
                 .findFirst()
-                .map(segments -> ClusterRule.fullDisk(room, segments))
+                .map(segments -> ClusterRule.fullDisk(capacity, segments))
                 .orElse(Optional.of("its shards did not answer"));
         if (obstacle.isPresent()) {
             failed(step, LifecycleReason.ChangeFailed, obstacle.get(), RETRY);
@@ -222,9 +222,10 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     }
 
     /** A merge can take longer than a request. */
-    private static Reply<Verdict<Done>> continuing(Reply<Verdict<Done>> reply) {
-        return reply instanceof Reply.Failure<Verdict<Done>>(var problem, var message) && problem == Problem.TIMED_OUT
-                ? Reply.answer(new Verdict.Granted<>(new Done()))
+    private static Reply<Outcome<Done>> continuing(Reply<Outcome<Done>> reply) {
+        return reply instanceof Reply.Failure<Outcome<Done>>(var problem, var message)
+                        && problem == FailureKind.TIMED_OUT
+                ? Reply.answer(new Outcome.Accepted<>(new Done()))
                 : reply;
     }
 
@@ -235,11 +236,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             run.write(report().starting(plan, started(step, COMPARE)));
         }
         Optional<Counted> documents = step.requiredSnapshot().map(requiredSnapshot -> count(index));
-        Optional<String> objection = step.requiredSnapshot()
-                .flatMap(requiredSnapshot -> SnapshotRule.objection(
+        Optional<String> blocker = step.requiredSnapshot()
+                .flatMap(requiredSnapshot -> InSnapshotRule.blocker(
                         index, requiredSnapshot, documents.orElseThrow(), stored(requiredSnapshot)));
-        if (objection.isPresent()) {
-            failed(step, LifecycleReason.AwaitsSnapshot, objection.get(), LATEST);
+        if (blocker.isPresent()) {
+            failed(step, LifecycleReason.AwaitsSnapshot, blocker.get(), LATEST);
             return;
         }
         LifecyclePlan again = plan(parsed);
@@ -261,7 +262,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         return cluster.ask(new CountIndex(index.name(), index.shards(), CountIndex.Moment.After)::run);
     }
 
-    private Optional<SnapshotInfo> stored(RequiredSnapshot.Found requiredSnapshot) {
+    private Optional<SnapshotInfo> stored(SnapshotLookup.Found requiredSnapshot) {
         return cluster.require(api -> api.snapshot(
                 requiredSnapshot.repository(),
                 requiredSnapshot.snapshot().getStatus().snapshot()));
@@ -278,9 +279,9 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 step.index().uuid(),
                 Timestamps.text(run.now()),
                 documents
-                        .map(counted -> ((Counted.Of) counted).tally().documents())
+                        .map(counted -> ((Counted.Of) counted).count().documents())
                         .orElse(null),
-                step.requiredSnapshot().map(RequiredSnapshot.Found::name).orElse(null));
+                step.requiredSnapshot().map(SnapshotLookup.Found::name).orElse(null));
     }
 
     /** The change in the status, if it is of this kind. */
@@ -294,7 +295,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private boolean isMerging(IndexStep step) {
         boolean merging = cluster.ask(DataApi::isMerging);
         if (!merging) {
-            Verdict<Done> unused = cluster.ask(api -> api.refresh(step.index()));
+            Outcome<Done> unused = cluster.ask(api -> api.refresh(step.index()));
         }
         return merging;
     }

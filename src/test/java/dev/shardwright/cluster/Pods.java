@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** Pods as a kubelet reports them. Each method adds one thing to the status. */
 public final class Pods {
@@ -32,7 +33,7 @@ public final class Pods {
                 ordinal,
                 cluster.getSpec()
                         .pool(pool)
-                        .map(p -> PodInputs.of(cluster, p).revision())
+                        .map(p -> PodInputs.of(cluster, p, OptionalInt.empty()).revision())
                         .orElse("gone"));
     }
 

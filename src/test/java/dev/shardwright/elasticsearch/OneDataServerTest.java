@@ -2,9 +2,9 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.Outcome.Accepted;
+import dev.shardwright.elasticsearch.Outcome.Refused;
 import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Verdict.Granted;
-import dev.shardwright.elasticsearch.Verdict.Refused;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -27,16 +27,16 @@ abstract class OneDataServerTest {
         server.close();
     }
 
-    static <T> T granted(Reply<Verdict<T>> reply) {
-        assertThat(reply.asOptional()).as(reply.toString()).get().isInstanceOf(Granted.class);
-        return ((Granted<T>) reply.asOptional().orElseThrow()).value();
+    static <T> T granted(Reply<Outcome<T>> reply) {
+        assertThat(reply.asOptional()).as(reply.toString()).get().isInstanceOf(Accepted.class);
+        return ((Accepted<T>) reply.asOptional().orElseThrow()).value();
     }
 
     static ErrorResponse complaint(Reply<?> reply) {
         assertThat(reply).isInstanceOf(Reply.Answer.class);
         Object verdict = reply.asOptional().orElseThrow();
         assertThat(verdict).isInstanceOf(Refused.class);
-        return ((Refused<?>) verdict).complaint();
+        return ((Refused<?>) verdict).error();
     }
 
     static Failure<?> failure(Reply<?> reply) {

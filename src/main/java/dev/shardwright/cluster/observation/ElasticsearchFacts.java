@@ -2,11 +2,11 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Problem;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
 import java.time.Duration;
@@ -20,16 +20,17 @@ import java.util.Optional;
  * The facts about an Elasticsearch cluster, and whether they are current.
  *
  * @param known the last complete facts. They are kept after a failed poll, but then only for display
- * @param trouble the error of the last poll; empty if it succeeded
- * @param stepTrouble why a change that the operator requested failed; empty after the next change that succeeds
+ * @param pollFailure the error of the last poll; empty if it succeeded
+ * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds
  */
-public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> trouble, Optional<StepTrouble> stepTrouble) {
+public record ElasticsearchFacts(
+        Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
     /** The cluster was never asked. */
     public static final ElasticsearchFacts NONE = new ElasticsearchFacts(Optional.empty(), Optional.empty());
 
     /** Facts without a failed change. */
-    public ElasticsearchFacts(Optional<Known> known, Optional<Trouble> trouble) {
-        this(known, trouble, Optional.empty());
+    public ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> pollFailure) {
+        this(known, pollFailure, Optional.empty());
     }
 
     /**
@@ -95,14 +96,9 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
             attributes = Map.copyOf(attributes);
         }
 
-        /** A node that did not report its attributes. */
-        public Node(String name, String id, Optional<String> version, List<String> roles) {
-            this(name, id, version, roles, Map.of());
-        }
-
         /** The UID of its pod; empty if it did not report one. */
         public Optional<String> podUid() {
-            return Optional.ofNullable(attributes.get(NodeView.POD_ATTRIBUTE));
+            return Optional.ofNullable(attributes.get(Member.POD_ATTRIBUTE));
         }
     }
 
@@ -145,17 +141,6 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
             disks = Map.copyOf(disks);
         }
 
-        /** Details whose reading took no time. */
-        public Details(
-                Instant at,
-                List<ShardCopy> shards,
-                Map<String, IndexInfo> indices,
-                ClusterSettings settings,
-                Map<String, NodeDisk> disks,
-                Shutdowns shutdowns) {
-            this(at, shards, indices, settings, disks, shutdowns, Duration.ZERO);
-        }
-
         /** All values except those that change continuously: times, sizes, free space. */
         private List<Object> meaning() {
             List<Object> copies = shards.stream()
@@ -174,7 +159,7 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
      * @param since when the first of these successive failures happened, of whatever kind
      * @param at when the last failure happened
      */
-    public record Trouble(Problem problem, String message, Instant since, Instant at) {}
+    public record PollFailure(FailureKind problem, String message, Instant since, Instant at) {}
 
     /**
      * Why a change failed.
@@ -182,11 +167,11 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
      * @param message one sentence for users, without secrets
      * @param at when it was tried
      */
-    public record StepTrouble(String message, Instant at) {}
+    public record StepFailure(String message, Instant at) {}
 
     /** Facts that decisions may use: the last poll succeeded, and no part of them is older than {@code maxAge}. */
     public Optional<Known> fresh(Instant now, Duration maxAge) {
-        return trouble.isPresent()
+        return pollFailure.isPresent()
                 ? Optional.empty()
                 : known.filter(facts -> !facts.at().isBefore(now.minus(maxAge)));
     }
@@ -195,24 +180,27 @@ public record ElasticsearchFacts(Optional<Known> known, Optional<Trouble> troubl
      * Whether the polls have failed only for a short time: too early to report it, but the old facts must not be used
      * for decisions.
      *
-     * @param patience how long a failure is treated as a short interruption
+     * @param gracePeriod how long a failure is treated as a short interruption
      */
-    public boolean isBlip(Instant now, Duration patience) {
+    public boolean isShortOutage(Instant now, Duration gracePeriod) {
         return known.isPresent()
-                && trouble.filter(t -> t.since().isAfter(now.minus(patience))).isPresent();
+                && pollFailure
+                        .filter(t -> t.since().isAfter(now.minus(gracePeriod)))
+                        .isPresent();
     }
 
     /** The same facts without shards and settings. */
     public ElasticsearchFacts withoutDetails() {
-        return new ElasticsearchFacts(known.map(Known::withoutDetails), trouble, stepTrouble);
+        return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure);
     }
 
     /** Whether both lead to the same decisions: times, messages and shard counters are ignored. */
     public boolean meansTheSameAs(ElasticsearchFacts other) {
-        boolean sameTrouble = Objects.equals(trouble.map(Trouble::problem), other.trouble.map(Trouble::problem));
+        boolean sameFailure =
+                Objects.equals(pollFailure.map(PollFailure::problem), other.pollFailure.map(PollFailure::problem));
         boolean sameKnown = (known.isPresent() && other.known.isPresent())
                 ? known.get().meansTheSameAs(other.known.get())
                 : (known.isEmpty() && other.known.isEmpty());
-        return sameTrouble && sameKnown && stepTrouble.isPresent() == other.stepTrouble.isPresent();
+        return sameFailure && sameKnown && stepFailure.isPresent() == other.stepFailure.isPresent();
     }
 }

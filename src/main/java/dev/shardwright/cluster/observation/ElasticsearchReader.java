@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply.Failure;
 import dev.shardwright.elasticsearch.Target;
 import java.time.Duration;
@@ -32,18 +32,18 @@ final class ElasticsearchReader {
         this.readings = new ClusterReadings(clock);
     }
 
-    /** Sends the requests. Every error becomes a trouble in the facts. */
+    /** Sends the requests. Every error becomes a {@link PollFailure} in the facts. */
     ElasticsearchFacts read(ElasticsearchFacts before, Target target, ClusterReadings.Depth depth) {
         try {
             Optional<Failure<?>> failure = readings.read(connection(target), depth);
             return failure.isPresent()
-                    ? troubled(before, failure.get().problem(), failure.get().message())
-                    : new ElasticsearchFacts(readings.known(), Optional.empty(), before.stepTrouble());
+                    ? withFailure(before, failure.get().problem(), failure.get().message())
+                    : new ElasticsearchFacts(readings.known(), Optional.empty(), before.stepFailure());
         } catch (RuntimeException | Error e) {
             LOG.errorf(e, "internal error while reading from Elasticsearch cluster %s", cluster);
-            readings.distrust();
+            readings.invalidate();
             String what = e.getClass().getSimpleName();
-            return troubled(before, Problem.UNEXPECTED, "Internal error in the operator (" + what + ").");
+            return withFailure(before, FailureKind.UNEXPECTED, "Internal error in the operator (" + what + ").");
         }
     }
 
@@ -80,10 +80,10 @@ final class ElasticsearchReader {
         connection.ifPresent(ElasticsearchApi.Connection::close);
     }
 
-    private ElasticsearchFacts troubled(ElasticsearchFacts before, Problem problem, String message) {
+    private ElasticsearchFacts withFailure(ElasticsearchFacts before, FailureKind problem, String message) {
         Instant now = clock.instant();
-        Instant since = before.trouble().map(Trouble::since).orElse(now);
+        Instant since = before.pollFailure().map(PollFailure::since).orElse(now);
         return new ElasticsearchFacts(
-                before.known(), Optional.of(new Trouble(problem, message, since, now)), before.stepTrouble());
+                before.known(), Optional.of(new PollFailure(problem, message, since, now)), before.stepFailure());
     }
 }

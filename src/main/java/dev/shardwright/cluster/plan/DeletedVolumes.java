@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Volume claims that somebody deleted while their nodes run. Nobody can undo this: Kubernetes deletes the volume when the pod
+ * Volume claims that a user deleted while their nodes run. This cannot be undone: Kubernetes deletes the volume when the pod
  * stops. So these nodes get new volumes one at a time, each while other nodes have all of its data.
  */
 final class DeletedVolumes {
@@ -39,13 +39,13 @@ final class DeletedVolumes {
         }
         List<ShardCopy> only = RestartRules.onlyCopies(node, s, chosen);
         if (!only.isEmpty()) {
-            return Optional.of("it has the only started copy of " + RemovalRules.words(only)
+            return Optional.of("it has the only started copy of " + RemovalRules.describe(only)
                     + ": add a replica (index.number_of_replicas), and a data node if there is no other");
         }
         List<ShardCopy> missing = s.shards().lostPrimaries();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no node has started " + RemovalRules.words(missing)
+                : Optional.of("no node has started " + RemovalRules.describe(missing)
                         + ", and the last copy may be on this volume: see GET _cluster/allocation/explain");
     }
 

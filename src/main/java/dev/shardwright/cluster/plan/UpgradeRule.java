@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * Before the first node gets the next major version, the operator checks whether this version can start with the data
  * and the settings of the cluster. Until then it changes nothing, so the version in the spec can be set back at any
- * time. Without an answer, the upgrade does not start. When a node has the new version, there is no way back for it,
- * and no check.
+ * time. Without an answer, the upgrade does not start. When a node has the new version, it cannot be downgraded,
+ * and there is no check.
  */
 public final class UpgradeRule {
     /**
@@ -34,12 +34,12 @@ public final class UpgradeRule {
     static final Duration FRESH = Duration.ofMinutes(3);
 
     /** Elasticsearch may fail to answer for a moment. After this time, a user must do something. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
     private UpgradeRule() {}
 
     /** The result of a check that a user requested. */
-    public record Verdict(ConditionReason reason, String message) {}
+    public record CheckResult(ConditionReason reason, String message) {}
 
     /** Whether the facts for a check are needed: for an upgrade in the spec, or because a user requested a check. */
     public static boolean needsFacts(ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap) {
@@ -62,12 +62,12 @@ public final class UpgradeRule {
         }
         return switch (reading.get().reply()) {
             case Failure<UpgradeFacts>(var problem, var message) ->
-                reading.get().since().isAfter(now.minus(PATIENCE))
+                reading.get().since().isAfter(now.minus(GRACE_PERIOD))
                         ? checking(upgrade, " (" + message + ")")
                         : Optional.of(new Problem(
                                 ConditionReason.UpgradeBlocked,
                                 "spec.version: it is not known whether the cluster can run Elasticsearch "
-                                        + upgrade.wanted + ": " + message + " " + wayOut(upgrade, seen)
+                                        + upgrade.wanted + ": " + message + " " + advice(upgrade, seen)
                                         + ". To upgrade without this check, set update.ignoreRules: [UpgradeBlocked]"));
             case Answer<UpgradeFacts>(var facts) -> {
                 Findings found = UpgradeCheck.of(cluster.getSpec(), upgrade.running, upgrade.wanted, facts);
@@ -84,7 +84,7 @@ public final class UpgradeRule {
     }
 
     /** Nodes of a hibernated cluster do not start before this is resolved, so that waiting does not help. */
-    private static String wayOut(Upgrade upgrade, Observation seen) {
+    private static String advice(Upgrade upgrade, Observation seen) {
         return seen.pods().isEmpty()
                 ? "No node runs that could answer. Set spec.version back to " + upgrade.running
                         + ", start the nodes (spec.hibernate: false), and then upgrade"
@@ -99,19 +99,19 @@ public final class UpgradeRule {
     }
 
     /** The result of the check in {@code update.check}; empty if there is none in the spec. */
-    public static Optional<Verdict> requested(ElasticCluster cluster, Observation seen) {
+    public static Optional<CheckResult> requested(ElasticCluster cluster, Observation seen) {
         return ElasticVersion.parse(cluster.getSpec().update().check()).map(wanted -> {
             String version = "Elasticsearch " + wanted + ": ";
             Optional<ElasticVersion> running = running(cluster, seen).min(Comparator.naturalOrder());
             if (running.isEmpty() || seen.upgrade().isEmpty()) {
-                return new Verdict(ConditionReason.CheckPending, version + "the check has not finished yet");
+                return new CheckResult(ConditionReason.CheckPending, version + "the check has not finished yet");
             }
             return switch (seen.upgrade().get().reply()) {
                 case Failure<UpgradeFacts>(var problem, var message) ->
-                    new Verdict(ConditionReason.CheckPending, version + "not known yet. " + message);
+                    new CheckResult(ConditionReason.CheckPending, version + "not known yet. " + message);
                 case Answer<UpgradeFacts>(var facts) -> {
                     Findings found = UpgradeCheck.of(cluster.getSpec(), running.get(), wanted, facts);
-                    yield new Verdict(
+                    yield new CheckResult(
                             found.obstacles().isEmpty() ? ConditionReason.NoObstacles : ConditionReason.ObstaclesFound,
                             version + text(found));
                 }

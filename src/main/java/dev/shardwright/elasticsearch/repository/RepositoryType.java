@@ -27,6 +27,11 @@ public interface RepositoryType {
         return Optional.empty();
     }
 
+    /** The keys of a Secret with credentials. In the keystore, each is {@code <type>.client.<client>.<key>}. */
+    default List<String> credentialKeys() {
+        return List.of();
+    }
+
     /** The credentials that the spec names; empty if there are none. */
     default Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         return Optional.empty();
@@ -36,7 +41,7 @@ public interface RepositoryType {
      * Why nodes cannot use the data of a Secret with credentials; empty if they can. Nodes with invalid credentials in their
      * keystore do not start, so such data never gets there.
      */
-    default Optional<String> flaw(Map<String, String> secret) {
+    default Optional<String> problem(Map<String, String> secret) {
         return Optional.empty();
     }
 }

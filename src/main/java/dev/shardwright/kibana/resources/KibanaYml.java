@@ -3,7 +3,7 @@ package dev.shardwright.kibana.resources;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.kibana.KibanaSpec;
-import dev.shardwright.cluster.resources.Settings;
+import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kubernetes.KibanaNames;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Creates kibana.yml, and reads what the operator needs from an existing one. */
 public final class KibanaYml {
@@ -22,13 +21,12 @@ public final class KibanaYml {
 
     private KibanaYml() {}
 
-    /** One line for each setting, sorted. Values are JSON, which is valid YAML. */
     static String of(KibanaInputs inputs) {
         KibanaSpec spec = inputs.kibana().getSpec();
         Map<String, Object> settings = new TreeMap<>();
         settings.put("server.host", "0.0.0.0");
         settings.put("monitoring.ui.container.elasticsearch.enabled", true);
-        settings.putAll(Settings.flatten(spec.config()));
+        settings.putAll(YmlSettings.flatten(spec.config()));
         settings.putAll(inputs.secureSettings());
         settings.putIfAbsent("server.name", inputs.kibana().getMetadata().getName());
         settings.put("server.port", KibanaNames.PORT);
@@ -50,9 +48,7 @@ public final class KibanaYml {
         settings.putAll(inputs.keys());
         settings.computeIfPresent(
                 KeysRule.EARLIER, (name, keys) -> without(inputs.keys().get(KeysRule.SAVED_OBJECTS), keys));
-        return settings.entrySet().stream()
-                .map(e -> json(e.getKey()) + ": " + json(e.getValue()))
-                .collect(Collectors.joining("\n", "", "\n"));
+        return YmlSettings.write(settings);
     }
 
     /** Kibana does not start if the earlier keys contain the current one, as they do before a user changes the key. */
@@ -83,32 +79,15 @@ public final class KibanaYml {
 
     /** The user in a file that this class created. */
     public static Optional<Login> login(String yml) {
-        return value(yml, USERNAME).flatMap(user -> value(yml, PASSWORD).map(password -> new Login(user, password)));
+        return YmlSettings.read(yml, USERNAME, String.class)
+                .flatMap(user ->
+                        YmlSettings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
     }
 
     /** The encryption keys in a file that this class created. */
     public static Optional<Map<String, String>> keys(String yml) {
         Map<String, String> keys = new TreeMap<>();
-        KeysRule.NAMES.forEach(name -> value(yml, name).ifPresent(key -> keys.put(name, key)));
+        KeysRule.NAMES.forEach(name -> YmlSettings.read(yml, name, String.class).ifPresent(key -> keys.put(name, key)));
         return Optional.of(keys).filter(all -> all.size() == KeysRule.NAMES.size());
-    }
-
-    private static Optional<String> value(String yml, String setting) {
-        String key = json(setting) + ": ";
-        return yml.lines().filter(line -> line.startsWith(key)).findFirst().flatMap(line -> {
-            try {
-                return Optional.of(JSON.readValue(line.substring(key.length()), String.class));
-            } catch (JsonProcessingException e) {
-                return Optional.empty();
-            }
-        });
-    }
-
-    private static String json(Object value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a setting is not representable as JSON", e);
-        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     private final WorkflowRun<Snapshot, SnapshotStatus> run;
-    private final References references;
+    private final SnapshotReferences references;
     private final TargetCluster cluster;
     private final Events events;
 
@@ -31,7 +31,10 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     }
 
     SnapshotRemoval(
-            WorkflowRun<Snapshot, SnapshotStatus> run, References references, TargetClusters clusters, Events events) {
+            WorkflowRun<Snapshot, SnapshotStatus> run,
+            SnapshotReferences references,
+            TargetClusters clusters,
+            Events events) {
         this.run = run;
         this.references = references;
         this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
@@ -47,7 +50,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
                 .map(Registration::name)
                 .orElse(snapshot.getSpec().repositoryRef().name());
         if (rule == DeletionRule.Keep) {
-            sayWhyItStays(snapshot, repository);
+            reportWhyKept(snapshot, repository);
             return;
         }
         new LastChange(run, () -> references.isClusterUnseen(snapshot), () -> references.cluster(snapshot))
@@ -75,7 +78,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     }
 
     /** Writes an event if the spec says Delete, but no user wrote that. */
-    private void sayWhyItStays(Snapshot snapshot, String repository) {
+    private void reportWhyKept(Snapshot snapshot, String repository) {
         SnapshotStatus status = snapshot.getStatus();
         if (snapshot.getSpec().deletionPolicy() == SnapshotDeletion.Delete
                 && DeletionRule.isOfEarlierVersion(snapshot)

@@ -7,17 +7,17 @@ import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.NewSnapshot;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
-import dev.shardwright.snapshot.reconcile.Pace;
+import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -42,14 +42,14 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofSeconds(1);
     private final WorkflowRun<Snapshot, SnapshotStatus> run;
-    private final References references;
+    private final SnapshotReferences references;
     private final TargetCluster cluster;
     private final OwnObjects objects;
     private final ContentReader reader;
 
     SnapshotWorkflow(
             WorkflowRun<Snapshot, SnapshotStatus> run,
-            References references,
+            SnapshotReferences references,
             TargetClusters clusters,
             OwnObjects objects) {
         this.run = run;
@@ -96,7 +96,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                             + " Snapshots with fewer indices each");
         }
         store(file);
-        run.write(report().setOut(counts, file.getMetadata().getName()));
+        run.write(report().aboutToStart(counts, file.getMetadata().getName()));
     }
 
     /**
@@ -111,8 +111,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                         SnapshotReason.Preparing,
                         "the ConfigMap with the list of indices is missing: it is created again"));
         String repository = repository();
-        Verdict<Done> verdict = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
-        if (verdict instanceof Verdict.Refused<Done>(var why)) {
+        Outcome<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
+        if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (why.type().equals("index_not_found_exception")) {
                 throw startOver(SnapshotReason.IndexDeleted, ErrorText.of(why));
             }
@@ -132,7 +132,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             } else {
                 run.progress(running);
             }
-            run.sleep(Pace.poll(status().startedAt(), run.now()));
+            run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
             info = find().orElseThrow();
         }
         return info;
@@ -175,7 +175,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     /** The snapshot in the repository; empty if it has not started. */
     private Optional<SnapshotInfo> find() {
-        Optional<SnapshotInfo> info = look();
+        Optional<SnapshotInfo> info = readSnapshot();
         if (info.isPresent() || status().uuid() == null) {
             return info;
         }
@@ -187,17 +187,18 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         for (Instant again = run.now().plus(PAUSE); run.now().isBefore(again); ) {
             run.sleep(Duration.between(run.now(), again));
         }
-        return Optional.of(look().orElseThrow(() -> new FailedException(
-                SnapshotReason.SnapshotMissing, "snapshot " + name + " no longer exists in the repository")));
+        return Optional.of(readSnapshot()
+                .orElseThrow(() -> new FailedException(
+                        SnapshotReason.SnapshotMissing, "snapshot " + name + " no longer exists in the repository")));
     }
 
-    private Optional<SnapshotInfo> look() {
+    private Optional<SnapshotInfo> readSnapshot() {
         String repository = repository();
-        Verdict<Optional<SnapshotInfo>> verdict = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
-        return switch (verdict) {
-            case Verdict.Refused<Optional<SnapshotInfo>>(var why) ->
+        Outcome<Optional<SnapshotInfo>> outcome = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
+        return switch (outcome) {
+            case Outcome.Refused<Optional<SnapshotInfo>>(var why) ->
                 throw new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
-            case Verdict.Granted<Optional<SnapshotInfo>>(var info) -> {
+            case Outcome.Accepted<Optional<SnapshotInfo>>(var info) -> {
                 info.filter(i -> !SnapshotCounts.isTakenFor(run.resource(), i)).ifPresent(i -> {
                     throw new FailedException(
                             SnapshotReason.NameTaken,
@@ -213,9 +214,9 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private Optional<SnapshotProgress> progress() {
         String repository = repository();
         return cluster.ask(api -> Reply.answer(
-                api.progress(repository, status().snapshot()).asOptional().flatMap(verdict -> switch (verdict) {
-                    case Verdict.Granted<Optional<SnapshotProgress>>(var progress) -> progress;
-                    case Verdict.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
+                api.progress(repository, status().snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
+                    case Outcome.Accepted<Optional<SnapshotProgress>>(var progress) -> progress;
+                    case Outcome.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
                 })));
     }
 
@@ -264,8 +265,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         return Registration.name(prerequisites().repository());
     }
 
-    private Prerequisites prerequisites() {
-        return new Prerequisites(run.resource(), references);
+    private SnapshotPrerequisites prerequisites() {
+        return new SnapshotPrerequisites(run.resource(), references);
     }
 
     private SnapshotReport report() {

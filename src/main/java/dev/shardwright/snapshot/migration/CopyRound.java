@@ -11,8 +11,9 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.snapshot.repository.Readiness;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -26,7 +27,7 @@ import java.util.stream.IntStream;
  * The current round: a Snapshot on the source, and its Restore on the target. They are created when they are needed. If
  * one of them is not ready yet, the workflow waits.
  */
-record CopyRound(Migration migration, References references) {
+record CopyRound(Migration migration, MigrationReferences references) {
     /** The number of the current round; the first copy is {@link ChildResources#FIRST}. */
     static int number(Migration migration) {
         return Optional.ofNullable(migration.getStatus())
@@ -42,7 +43,7 @@ record CopyRound(Migration migration, References references) {
     void requireRepositories() {
         for (SnapshotRepository repository :
                 List.of(children().source(), children().target())) {
-            Readiness.objection(child(repository)).ifPresent(why -> {
+            RepositoryReadiness.blocker(child(repository)).ifPresent(why -> {
                 throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
             });
         }
@@ -104,7 +105,7 @@ record CopyRound(Migration migration, References references) {
         if (!isOwn(child)) {
             throw new WaitingException(
                     SnapshotReason.NameTaken,
-                    "name already in use: " + name(child)
+                    "name already in use: " + Names.withKind(child)
                             + " was not created by this Migration, and the operator does not change it. Delete it, or"
                             + " give the Migration another name");
         }
@@ -120,18 +121,16 @@ record CopyRound(Migration migration, References references) {
         if (succeeded.filter(c -> c.getStatus().equals("True")).isEmpty()) {
             throw new FailedException(
                     succeeded.<Reason>map(c -> c::getReason).orElse(SnapshotReason.Failed),
-                    name(child) + ": " + succeeded.map(Condition::getMessage).orElse("no reason is known"));
+                    Names.withKind(child) + ": "
+                            + succeeded.map(Condition::getMessage).orElse("no reason is known"));
         }
     }
 
     private static WaitingException running(HasMetadata child, Optional<String> waitingFor) {
         return new WaitingException(
                 child instanceof Restore ? SnapshotReason.RestoreRuns : SnapshotReason.SnapshotRuns,
-                name(child) + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
-    }
-
-    private static String name(HasMetadata child) {
-        return child.getKind() + " " + child.getMetadata().getName();
+                Names.withKind(child)
+                        + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
     }
 
     private boolean isOwn(HasMetadata child) {

@@ -59,10 +59,11 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             EnumSet.of(Phase.Blocking, Phase.DeltaSnapshotting, Phase.DeltaRestoring);
 
     private final WorkflowRun<Migration, MigrationStatus> run;
-    private final References references;
+    private final MigrationReferences references;
     private final MigrationClusters clusters;
 
-    MigrationWorkflow(WorkflowRun<Migration, MigrationStatus> run, References references, TargetClusters connections) {
+    MigrationWorkflow(
+            WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.run = run;
         this.references = references;
         this.clusters = new MigrationClusters(
@@ -141,8 +142,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     /** Checks the spec, and writes the start to the status before anything is changed. */
     private void start() {
         Optional.ofNullable(spec().rename())
-                .flatMap(IndexRenaming::flaw)
-                .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::flaw))
+                .flatMap(IndexRenaming::problem)
+                .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::problem))
                 .ifPresent(MigrationWorkflow::refuseSpec);
         findService();
         next(report().started());
@@ -258,12 +259,12 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                 next(report().aboutToBlock(batch));
                 batch.forEach(clusters::blockWrites);
             }
-            List<String> still = source().writable();
-            if (!still.isEmpty()) {
+            List<String> stillFailed = source().writable();
+            if (!stillFailed.isEmpty()) {
                 throw new WaitingException(
                         SnapshotReason.StillWritable,
-                        "another client has allowed writes to the source, or created an index: " + ShortList.of(still)
-                                + ". Writes to them are blocked, too");
+                        "another client has allowed writes to the source, or created an index: "
+                                + ShortList.of(stillFailed) + ". Writes to them are blocked, too");
             }
         }
         int round = CopyRound.number(migration()) + 1;
@@ -300,7 +301,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         allowWrites(report().reopened());
     }
 
-    // ---- the switch and the way back
+    // ---- the switch and the roll-back
 
     /** Switches the aliases first, because the application needs them when the Service points to the target. */
     private void switchApplication() {
@@ -401,7 +402,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** The Service of the application; empty if it does not exist. One that points elsewhere may already be in use. */
     private Optional<Service> findService() {
-        traffic().flaw().ifPresent(MigrationWorkflow::refuseSpec);
+        traffic().problem().ifPresent(MigrationWorkflow::refuseSpec);
         Optional<Service> service = references.service(migration());
         traffic().conflict(service).ifPresent(why -> {
             throw new WaitingException(SnapshotReason.ServiceTaken, why);
@@ -409,8 +410,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         return service;
     }
 
-    private static void refuseSpec(String flaw) {
-        throw new WaitingException(SnapshotReason.InvalidSpec, flaw);
+    private static void refuseSpec(String problem) {
+        throw new WaitingException(SnapshotReason.InvalidSpec, problem);
     }
 
     /** After its start, the operator does not know all ElasticClusters yet. */

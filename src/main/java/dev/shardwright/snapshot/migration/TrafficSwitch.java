@@ -31,10 +31,10 @@ record TrafficSwitch(Migration migration) {
     }
 
     /** Why a Service cannot lead to one of the clusters; empty if it can. */
-    Optional<String> flaw() {
+    Optional<String> problem() {
         return isWanted()
-                ? flaw("source", migration.getSpec().source())
-                        .or(() -> flaw("target", migration.getSpec().target()))
+                ? problem("source", migration.getSpec().source())
+                        .or(() -> problem("target", migration.getSpec().target()))
                         .or(this::samePlace)
                 : Optional.empty();
     }
@@ -75,7 +75,7 @@ record TrafficSwitch(Migration migration) {
 
     /**
      * The Service that must be written so that it leads to this cluster; empty if it already does. It has the
-     * resourceVersion of the existing one, so that a Service that somebody else changes in the meantime is not overwritten.
+     * resourceVersion of the existing one, so that a Service that another client changes in the meantime is not overwritten.
      */
     Optional<Service> leading(MigrationSide side, Optional<Service> there) {
         return Optional.of(side)
@@ -113,12 +113,10 @@ record TrafficSwitch(Migration migration) {
     }
 
     private static String label(Service service) {
-        return Optional.ofNullable(service.getMetadata().getLabels())
-                .map(labels -> labels.get(Labels.MIGRATION))
-                .orElse("");
+        return Labels.label(service, Labels.MIGRATION).orElse("");
     }
 
-    private static Optional<String> flaw(String field, MigrationSide side) {
+    private static Optional<String> problem(String field, MigrationSide side) {
         if (side.external() == null) {
             return Optional.empty();
         }

@@ -4,15 +4,15 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
-import dev.shardwright.snapshot.repository.Registration.Standing;
+import dev.shardwright.snapshot.repository.Registration.Usability;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -36,14 +36,14 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     /** After this time, a failed check is repeated, because a key or a bucket may have been corrected. */
     private static final Duration RETRY = Duration.ofSeconds(30);
     /** After this time, a check without an answer is repeated. */
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration RETRY_WITHOUT_ANSWER = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofSeconds(1);
     /** The newest snapshots are sufficient to find out who has written last. */
     private static final int NEWEST = 50;
 
     private final WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run;
-    private final References references;
+    private final RepositoryReferences references;
     private final TargetCluster cluster;
     private final Memory memory;
     private final Registration wanted;
@@ -70,7 +70,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     RepositoryWorkflow(
             WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
-            References references,
+            RepositoryReferences references,
             TargetClusters clusters,
             Memory memory) {
         this.run = run;
@@ -87,7 +87,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             return;
         }
         try {
-            new Prerequisites(run.resource(), references).check();
+            new RepositoryPrerequisites(run.resource(), references).check();
             if (!isVerified()) {
                 boolean isNew = register();
                 if (isNew || memory.verification.isPresent() || verifiedFor().isEmpty()) {
@@ -103,7 +103,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             run.repeatAfter(retry);
         } catch (WaitingException e) {
             run.write(waiting(e));
-            run.repeatAfter(SILENCE);
+            run.repeatAfter(RETRY_WITHOUT_ANSWER);
         }
     }
 
@@ -124,7 +124,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     /** Registers the repository if the cluster has no registration that it can use. Returns whether it was necessary. */
     private boolean register() {
-        run.write(report().underWay(
+        run.write(report().inProgress(
                         SnapshotReason.Asking, "reading the registration of the repository from the cluster"));
         Optional<RepositoryInfo> found = registration();
         if (isUsable(found)) {
@@ -133,7 +133,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         if (found.filter(wanted::writesThereToo).isEmpty()) {
             checkOtherWriters();
         }
-        send(wanted, report().underWay(SnapshotReason.Registering, "registering the repository"));
+        send(wanted, report().inProgress(SnapshotReason.Registering, "registering the repository"));
         Optional<RepositoryInfo> registered = registration();
         if (!isUsable(registered)) {
             throw new FailedException(SnapshotReason.NotRegistered, wanted.difference(registered));
@@ -147,15 +147,15 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      */
     private void checkOtherWriters() {
         Optional<String> uuid = references.clusterUuid(run.resource());
-        if (uuid.isEmpty() || !Prerequisites.mustBeOnlyWriter(run.resource())) {
+        if (uuid.isEmpty() || !RepositoryPrerequisites.mustBeOnlyWriter(run.resource())) {
             return;
         }
         send(
                 wanted.readOnly(),
-                report().underWay(
+                report().inProgress(
                                 SnapshotReason.Looking, "checking which cluster has written to this storage location"));
         List<SnapshotInfo> newest = require(api -> api.newestSnapshots(wanted.name(), NEWEST));
-        RepositoryConflicts.stranger(newest, uuid.get()).ifPresent(message -> {
+        RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get()).ifPresent(message -> {
             retry = LASTS;
             throw new FailedException(SnapshotReason.SecondWriter, message);
         });
@@ -172,7 +172,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     }
 
     private void verify() {
-        run.write(report().underWay(SnapshotReason.Verifying, "all nodes are verifying the repository"));
+        run.write(report().inProgress(SnapshotReason.Verifying, "all nodes are verifying the repository"));
         Instant start = run.now();
         String credentials = credentials();
         Set<String> nodes = require(api -> api.verifyRepository(wanted.name())).stream()
@@ -212,7 +212,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private boolean isUsable(Optional<RepositoryInfo> found) {
         String sent = memory.sent.isEmpty() ? run.resource().getStatus().registered() : memory.sent;
         OwnRegistrations own = OwnRegistrations.of(run.resource());
-        return switch (Standing.of(wanted, found, own, wanted.digest().equals(sent))) {
+        return switch (Usability.of(wanted, found, own, wanted.digest().equals(sent))) {
             case Usable -> true;
             case MayBeRegistered -> {
                 if (wanted.isOfOthers()) {
@@ -224,10 +224,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         };
     }
 
-    private <T> T require(Function<DataApi, Reply<Verdict<T>>> request) {
+    private <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
         return switch (cluster.ask(request)) {
-            case Verdict.Granted<T>(var value) -> value;
-            case Verdict.Refused<T>(var why) -> throw refused(Diagnosis.of(why));
+            case Outcome.Accepted<T>(var value) -> value;
+            case Outcome.Refused<T>(var why) -> throw refused(Diagnosis.of(why));
         };
     }
 

@@ -1,29 +1,25 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.NewRestore;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Starts a restore in Elasticsearch once. Only the indices in the cluster show whether it has started. */
 record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
-    private static final String POLICY = "index.lifecycle.name";
 
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
     private static final Set<String> TEMPORARY = Set.of(
@@ -77,7 +73,7 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                         Set.copyOf(record.targets().values()),
                         record.inTheWay(),
                         TemporarySettings.of(spec.indexSettings()).keySet())
-                .look(cluster);
+                .detect(cluster);
     }
 
     /** Closes the indices that will be overwritten, and no other indices with the same names. */
@@ -85,13 +81,13 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
         for (IndexDetails index : cluster.require(api -> api.indices(List.of()))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
-                granted(cluster.ask(api -> api.close(index.name())), "an index could not be closed: ", "");
+                requireAccepted(cluster.ask(api -> api.close(index.name())), "an index could not be closed: ", "");
             }
         }
     }
 
     private void request() {
-        granted(
+        requireAccepted(
                 cluster.ask(this::request),
                 "Elasticsearch refused the restore, and nothing was restored: ",
                 ". Set spec.includeAliases to false");
@@ -101,14 +97,15 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
      * Sends the request to start the restore. Elasticsearch refuses to restore into an open index, so a second request
      * cannot start a second restore. It would restore into any closed index, so the indices are checked again before.
      */
-    private Reply<Verdict<Done>> request(DataApi api) {
-        return Verdict.then(api.indices(List.of()), all -> {
+    private Reply<Outcome<Done>> request(DataApi api) {
+        return Outcome.then(api.indices(List.of()), all -> {
             all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
                 throw new WaitingException(
                         SnapshotReason.Refused,
                         "another client has created index " + index.name() + " since the check");
             });
-            return api.startRestore(record.place().repository(), record.place().snapshot(), what());
+            return api.startRestore(
+                    record.place().repository(), record.place().snapshot(), NewRestore.of(spec, record.names()));
         });
     }
 
@@ -118,8 +115,8 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
     }
 
     /** @param aliases what to do if the request was refused because of an alias */
-    private static void granted(Verdict<Done> verdict, String failure, String aliases) {
-        if (verdict instanceof Verdict.Refused<Done>(var why)) {
+    private static void requireAccepted(Outcome<Done> outcome, String failure, String aliases) {
+        if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (TEMPORARY.contains(why.type())) {
                 throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
             }
@@ -127,20 +124,5 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                     SnapshotReason.Refused,
                     failure + ErrorText.of(why) + (why.reason().contains("write index") ? aliases : ""));
         }
-    }
-
-    private NewRestore what() {
-        Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());
-        if (spec.lifecyclePolicies() == LifecyclePolicies.Remove) {
-            leftOut.add(POLICY); // a setting that no index has is ignored
-        }
-        return new NewRestore(
-                record.names(),
-                spec.partial(),
-                Optional.ofNullable(spec.rename()).map(r -> new NewRestore.Renaming(r.pattern(), r.replacement())),
-                spec.includeAliases(),
-                spec.includeGlobalState(),
-                spec.featureStates(),
-                List.copyOf(leftOut));
     }
 }

@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.ClusterRef;
 import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.PodTemplateResources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -32,7 +33,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
 
     static TemporaryCluster of(ScheduleView view) {
         Optional<DrillRun> drill = view.drills().stream()
-                .filter(d -> d.prefix().isEmpty() && d.isUnderWay())
+                .filter(d -> d.prefix().isEmpty() && d.isInProgress())
                 .findFirst();
         if (drill.isPresent()) {
             // Missing objects are not created again after the start: the Restore then fails.
@@ -77,8 +78,8 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         }
         for (Optional<? extends HasMetadata> object : List.of(cluster(view), repository(view))) {
             if (object.isPresent() && own(view, object).isEmpty()) {
-                return Optional.of("the drill did not create " + object.get().getKind() + " "
-                        + object.get().getMetadata().getName() + ", and needs this name: rename it or this schedule");
+                return Optional.of("the drill did not create " + Names.withKind(object.get())
+                        + ", and needs this name: rename it or this schedule");
             }
         }
         if (view.repository().isEmpty()) {

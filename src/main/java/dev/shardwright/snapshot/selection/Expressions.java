@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Names as users list them: plain ones, patterns with {@code *}, and a leading {@code -} that takes out what those before it
- * brought in. No list at all stands for everything that is not hidden.
+ * Names as users list them: plain ones, patterns with {@code *}, and a leading {@code -} that excludes what earlier
+ * entries have selected. An empty list selects everything that is not hidden.
  *
  * @param list in the user's order
  */
 public record Expressions(List<String> list) {
     /**
-     * Whether something is meant.
+     * Whether a name is selected.
      *
-     * @param hidden hidden ones are meant by their name, or by a pattern that begins with their dot
+     * @param hidden hidden ones are selected by their name, or by a pattern that begins with their dot
      */
     public boolean mean(String name, boolean hidden) {
         return mean(name, List.of(), hidden);
     }
 
     /**
-     * Whether an index is meant, by its own name or by that of an alias.
+     * Whether an index is selected, by its own name or by that of an alias.
      *
-     * @param aliases bring it in by their full names, and take it out by patterns too
+     * @param aliases select it by their full names, and exclude it by patterns too
      */
     public boolean mean(String name, List<String> aliases, boolean hidden) {
         boolean in = list.isEmpty() && !hidden;
@@ -32,18 +32,18 @@ public record Expressions(List<String> list) {
                 String out = expression.substring(1);
                 in = in && Stream.concat(Stream.of(name), aliases.stream()).noneMatch(n -> Wildcards.match(out, n));
             } else {
-                in = in || brings(expression, name, hidden) || aliases.contains(expression);
+                in = in || selects(expression, name, hidden) || aliases.contains(expression);
             }
         }
         return in;
     }
 
-    /** The names that are listed as such: they should be there. */
+    /** The names without patterns and exclusions. They should exist. */
     public Stream<String> plainNames() {
         return list.stream().filter(e -> !e.startsWith("-") && !isPattern(e));
     }
 
-    private static boolean brings(String expression, String name, boolean hidden) {
+    private static boolean selects(String expression, String name, boolean hidden) {
         boolean reaches = !hidden || !isPattern(expression) || expression.startsWith(".");
         return reaches && Wildcards.match(expression, name);
     }

@@ -3,9 +3,9 @@ package dev.shardwright.snapshot.selection;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ServerIdentity;
-import dev.shardwright.elasticsearch.Verdict;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,24 +16,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a list of names stands for on one cluster.
+ * What a list of names selects on one cluster.
  *
  * @param names   indices and data streams to ask for by name; those that belong to a data stream are not listed again
  * @param indices every index in it, those of data streams included
- * @param missing names that are listed and stand for nothing
+ * @param missing names that are listed and select nothing
  * @param system  names that are listed and stand for system indices, which the server stores only with their feature
  */
 public record Selection(List<String> names, List<IndexDetails> indices, List<String> missing, List<String> system) {
     private static final Pattern WITHOUT_FEATURES = Pattern.compile("7\\.([0-9]|1[01])\\..*");
 
     /** Asks a cluster. */
-    public static Reply<Verdict<Selection>> on(DataApi api, Expressions wanted) {
-        return Verdict.then(
+    public static Reply<Outcome<Selection>> on(DataApi api, Expressions wanted) {
+        return Outcome.then(
                 api.indices(List.of()),
-                indices -> Verdict.then(
-                        Verdict.granted(api.dataStreams()),
-                        streams -> Verdict.map(
-                                Verdict.granted(hasFeatures(api, indices)),
+                indices -> Outcome.then(
+                        Outcome.accepted(api.dataStreams()),
+                        streams -> Outcome.map(
+                                Outcome.accepted(hasFeatures(api, indices)),
                                 features -> of(wanted, indices, streams, features))));
     }
 
@@ -52,9 +52,9 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
     }
 
     /**
-     * Finds out. Aliases stand for their indices.
+     * Resolves the names. Aliases select their indices.
      *
-     * @param features whether the server stores system indices only with their feature: then no pattern means them
+     * @param features whether the server stores system indices only with their feature: then no pattern selects them
      */
     public static Selection of(
             Expressions wanted, List<IndexDetails> indices, List<DataStreamInfo> streams, boolean features) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
@@ -46,9 +47,9 @@ class ClaimPlannerTest {
     }
 
     private static List<PersistentVolumeClaim> shaped(Scene scene) {
-        return scene.plan().effects().stream()
-                .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).shaped())
+        return scene.plan().actions().stream()
+                .filter(KubernetesAction.UpdateClaim.class::isInstance)
+                .map(e -> ((KubernetesAction.UpdateClaim) e).desired())
                 .toList();
     }
 
@@ -109,9 +110,8 @@ class ClaimPlannerTest {
 
     @Test
     void claimsAreNotRelabelledWithoutProof() {
-        for (ElasticsearchFacts facts : Stream.of(dev.shardwright.elasticsearch.Problem.values())
-                .map(Fixtures::trouble)
-                .toList()) {
+        for (ElasticsearchFacts facts :
+                Stream.of(FailureKind.values()).map(Fixtures::trouble).toList()) {
             assertThat(shaped(scene().unlabelled("es-data-1").facts(facts))).isEmpty();
         }
         assertThat(shaped(scene().unlabelled("es-data-1"))).hasSize(1);
@@ -121,7 +121,7 @@ class ClaimPlannerTest {
 
     @Test
     void settledClusterWritesNothing() {
-        assertThat(scene().plan().effects()).isEmpty();
+        assertThat(scene().plan().actions()).isEmpty();
         assertThat(scene().plan().elasticsearchSteps()).isEmpty();
         assertThat(scene().plan().isSettled()).isTrue();
     }

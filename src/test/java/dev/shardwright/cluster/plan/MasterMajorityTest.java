@@ -9,8 +9,8 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** When it is certain that the masters cannot elect one of them, when it is not known yet, and when there is no doubt. */
 class MasterMajorityTest {
-    private static final Duration LONG = MasterMajority.PATIENCE.plusSeconds(1);
+    private static final Duration LONG = MasterMajority.GRACE_PERIOD.plusSeconds(1);
 
     private final ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
     private final World world = new World(cluster).statefulSets();
-    private ElasticsearchFacts facts = trouble(Problem.NO_MASTER, LONG);
+    private ElasticsearchFacts facts = trouble(FailureKind.NO_MASTER, LONG);
 
     @Test
     void twoOfThreeVolumesLost() {
@@ -65,7 +65,8 @@ class MasterMajorityTest {
     @Test
     void masterThatStartsSlowly() {
         lostBut(p -> p.reports("present", "none")
-                .runningSince(NOW.minus(MasterMajority.PATIENCE).plusSeconds(1).toString()));
+                .runningSince(
+                        NOW.minus(MasterMajority.GRACE_PERIOD).plusSeconds(1).toString()));
     }
 
     @Test
@@ -92,14 +93,14 @@ class MasterMajorityTest {
 
     @Test
     void electionThatIsNotDueYet() {
-        facts = trouble(Problem.NO_MASTER, MasterMajority.PATIENCE.minusSeconds(1));
+        facts = trouble(FailureKind.NO_MASTER, MasterMajority.GRACE_PERIOD.minusSeconds(1));
         master(0, true, p -> p.reports("present", "none").running());
         notYetKnown("the election");
     }
 
     @ParameterizedTest
-    @EnumSource(value = Problem.class, names = "NO_MASTER", mode = EnumSource.Mode.EXCLUDE)
-    void silenceSaysNothing(Problem problem) {
+    @EnumSource(value = FailureKind.class, names = "NO_MASTER", mode = EnumSource.Mode.EXCLUDE)
+    void silenceSaysNothing(FailureKind problem) {
         facts = trouble(problem, LONG);
         master(0, true, p -> p.reports("present", "none").running());
         others();
@@ -143,8 +144,8 @@ class MasterMajorityTest {
         return MasterMajority.doubt(cluster, seen, BootstrapRule.decide(BootstrapView.of(cluster, seen, NOW)), NOW);
     }
 
-    private static ElasticsearchFacts trouble(Problem problem, Duration since) {
+    private static ElasticsearchFacts trouble(FailureKind problem, Duration since) {
         return new ElasticsearchFacts(
-                Optional.empty(), Optional.of(new Trouble(problem, "it is so", NOW.minus(since), NOW)));
+                Optional.empty(), Optional.of(new PollFailure(problem, "it is so", NOW.minus(since), NOW)));
     }
 }

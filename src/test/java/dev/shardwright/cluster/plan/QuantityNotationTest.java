@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.resources.PodInputs;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +39,7 @@ class QuantityNotationTest {
     void revisionOfAnEarlierOperatorStays() {
         ElasticCluster cluster = Fixtures.clusterOfPool("resources: {limits: {memory: 2048Mi}}");
         World world = World.settled(cluster);
-        ElasticCluster same = QuantityNotation.in(cluster, world.see());
+        ElasticCluster same = QuantityNotation.normalize(cluster, world.see());
         assertThat(digest(same))
                 .isEqualTo(digest(cluster))
                 .isNotEqualTo(revision("resources: {limits: {memory: 2Gi}}"));
@@ -47,10 +48,11 @@ class QuantityNotationTest {
     /** The revision of a new pool. */
     private static String revision(String poolFields) {
         ElasticCluster cluster = Fixtures.clusterOfPool(poolFields);
-        return digest(QuantityNotation.in(cluster, new World(cluster).see()));
+        return digest(QuantityNotation.normalize(cluster, new World(cluster).see()));
     }
 
     private static String digest(ElasticCluster cluster) {
-        return PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst()).revision();
+        return PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
+                .revision();
     }
 }

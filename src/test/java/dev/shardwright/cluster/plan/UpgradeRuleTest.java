@@ -7,11 +7,12 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.Deprecations;
 import dev.shardwright.elasticsearch.Deprecations.Issue;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import dev.shardwright.elasticsearch.UpgradeFacts.Index;
 import java.time.Duration;
@@ -40,7 +41,7 @@ class UpgradeRuleTest {
     private static String obstacle(Plan plan) {
         assertThat(plan.mayAct()).isFalse();
         assertThat(plan.problems()).extracting(Problem::reason).containsExactly(ConditionReason.UpgradeBlocked);
-        assertThat(plan.effects()).isEmpty();
+        assertThat(plan.actions()).isEmpty();
         return plan.problems().getFirst().message();
     }
 
@@ -111,14 +112,12 @@ class UpgradeRuleTest {
         String larger = Fixtures.SPEC.replace("8.19.21", "9.5.3").replace("1Gi", "2Gi");
         Plan plan = Planner.plan(Fixtures.formed(Fixtures.cluster(larger)), world.see(), NOW);
         assertThat(plan.mayAct()).isFalse();
-        assertThat(plan.effects()).hasSize(5).allMatch(KubernetesAction.ShapeClaim.class::isInstance);
+        assertThat(plan.actions()).hasSize(5).allMatch(KubernetesAction.UpdateClaim.class::isInstance);
     }
 
     private static UpgradeReading failing(Duration lasting) {
         return new UpgradeReading(
-                NOW,
-                NOW.minus(lasting),
-                Reply.failure(dev.shardwright.elasticsearch.Problem.SERVER_ERROR, "es answered with status 500."));
+                NOW, NOW.minus(lasting), Reply.failure(FailureKind.SERVER_ERROR, "es answered with status 500."));
     }
 
     @Test
@@ -178,10 +177,10 @@ class UpgradeRuleTest {
 
     @Test
     void fullDisksAreNamed() {
-        Room room = new Room(
+        ClusterCapacity room = new ClusterCapacity(
                 List.of(new NodeDisk("es-data-0", 1000, 100), new NodeDisk("es-data-1", 1000, 500)),
-                new Room.Watermark.Used(0.85, Optional.empty()),
-                new Room.Watermark.None(),
+                new ClusterCapacity.Watermark.Used(0.85, Optional.empty()),
+                new ClusterCapacity.Watermark.None(),
                 1000,
                 0,
                 "all");
@@ -191,7 +190,7 @@ class UpgradeRuleTest {
 
     private static UpgradeFacts reporting(Issue... issues) {
         return new UpgradeFacts(
-                List.of(ANCIENT), Fixtures.upgradeFacts().room(), new Deprecations.Reported(List.of(issues)));
+                List.of(ANCIENT), Fixtures.upgradeFacts().capacity(), new Deprecations.Reported(List.of(issues)));
     }
 
     @Test
@@ -210,7 +209,7 @@ class UpgradeRuleTest {
     void reportsAboutSettingsOfNodesCountOnlyIfTheSpecHasThem() {
         UpgradeFacts facts = new UpgradeFacts(
                 List.of(),
-                Fixtures.upgradeFacts().room(),
+                Fixtures.upgradeFacts().capacity(),
                 new Deprecations.Reported(List.of(
                         new Issue("node_settings", Optional.empty(), "Setting [a.b] is deprecated", "Remove it"))));
         Optional<UpgradeReading> reading = Optional.of(Fixtures.read(NOW, facts));
@@ -218,7 +217,7 @@ class UpgradeRuleTest {
         assertThat(obstacle(plan("9.5.3", "config: {a: {b: 1}}\n", reading))).contains("Setting [a.b]");
     }
 
-    private static UpgradeRule.Verdict requested(String version, Optional<UpgradeReading> reading) {
+    private static UpgradeRule.CheckResult requested(String version, Optional<UpgradeReading> reading) {
         ElasticCluster cluster = Fixtures.formed(
                 Fixtures.cluster(Fixtures.SPEC + "update: {check: " + version + "}\nimage: es:8.19.21\n"));
         World world = World.settled(cluster).upgrade(reading);
@@ -231,7 +230,7 @@ class UpgradeRuleTest {
         Optional<UpgradeReading> good = Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts()));
         Optional<UpgradeReading> bad = Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts(ANCIENT)));
         assertThat(requested("9.5.3", good))
-                .isEqualTo(new UpgradeRule.Verdict(
+                .isEqualTo(new UpgradeRule.CheckResult(
                         ConditionReason.NoObstacles,
                         "Elasticsearch 9.5.3: no obstacles found. Note: spec.image is an image of 8.19.21. Change it to one"
                                 + " of 9.5.3 together with spec.version"));
@@ -241,7 +240,7 @@ class UpgradeRuleTest {
         assertThat(requested("8.18.0", good).message()).contains("cannot go back to 8.18.0");
         assertThat(requested("9.5.3", Optional.empty()).reason()).isEqualTo(ConditionReason.CheckPending);
         assertThat(requested("9.5.3", Optional.of(failing(Duration.ofHours(1)))))
-                .isEqualTo(new UpgradeRule.Verdict(
+                .isEqualTo(new UpgradeRule.CheckResult(
                         ConditionReason.CheckPending,
                         "Elasticsearch 9.5.3: not known yet. es answered with status 500."));
     }
