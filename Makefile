@@ -87,7 +87,7 @@ screenshots: kube ## Writes the images of the console in docs/images
 	@$(MVN) test -Dtest='O02ConsoleTest#everyViewFitsTheScreen' -Dconsole.screenshots=true
 
 .PHONY: crds
-crds: ## Generates deploy/crds, docs/reference.md, deploy/argocd, the reasons in docs/operations.md, and parts of the kubectl plugin
+crds: ## Generates deploy/crds, docs/reference.md, deploy/argocd, the reasons in docs/reasons.md, and parts of the kubectl plugin
 	@$(MVN) test -Dtest=GeneratedCrdTest -Dcrds.write=true
 
 .PHONY: format

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * The reasons of an ElasticCluster's conditions, with their help texts. {@code make crds} creates the tables in
- * docs/operations.md from them, so the texts are Markdown with links relative to that page.
+ * docs/reasons.md from them, so the texts are Markdown with links relative to that page.
  */
 public enum ConditionReason implements Reason {
     InvalidSpec(
@@ -26,7 +26,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "the operator has no permission to read Kubernetes nodes, which `placement.zoneKey` needs, or the label"
-                    + " is not allowed: see [zones](#hosts-zones-memory)",
+                    + " is not allowed: see [zones](pods.md#hosts-zones-memory)",
             "the message says how to grant the permission, or which labels are allowed"),
     SecretMissing(
             Stalled,
@@ -37,7 +37,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "a `podTemplate` is not a valid pod template, changes [a protected"
-                    + " field](#what-a-podtemplate-may-not-change), or was refused by the API server in a dry run",
+                    + " field](pods.md#what-a-podtemplate-may-not-change), or was refused by the API server in a dry run",
             "correct it. The operator has changed nothing"),
     Rejected(
             Stalled,
@@ -57,7 +57,7 @@ public enum ConditionReason implements Reason {
             "an object that the operator needs to create already exists and does not belong to this cluster, or new"
                     + " nodes of a pool would use volume claims that do not belong to it",
             "delete or rename the object, or give the cluster another name. If an earlier ElasticCluster of this name left"
-                    + " it: [adopt it](#objects-that-an-earlier-resource-left). For claims:"
+                    + " it: [adopt it](operations.md#objects-that-an-earlier-resource-left). For claims:"
                     + " [bootstrap.md](bootstrap.md#volume-claims-of-others)"),
     UpgradeBlocked(
             Stalled,
@@ -95,7 +95,7 @@ public enum ConditionReason implements Reason {
             "True",
             "somebody deleted the volume claim of a running node, and no other node has all of its data. When the pod stops,"
                     + " Kubernetes deletes the volume",
-            "act now, and do not stop the pod: see [deleted volume claims](#deleted-volume-claims)"),
+            "act now, and do not stop the pod: see [deleted volume claims](operations.md#deleted-volume-claims)"),
     KeptVolumesWithoutMaster(
             Stalled,
             "True",
@@ -195,7 +195,7 @@ public enum ConditionReason implements Reason {
             Reconciling,
             "True",
             "the message says what is being changed, or why it has to wait",
-            "see the [plan](#plan)"),
+            "see the [plan](operations.md#plan)"),
     ApiServerError(
             Reconciling,
             "True",
@@ -224,7 +224,7 @@ public enum ConditionReason implements Reason {
             CredentialsSound,
             "False",
             "the Secret `<cluster>-ca` is missing or damaged: no certificate can be renewed",
-            "restore it from your backup. The cluster works until the [certificates](#the-clusters-authorities)"
+            "restore it from your backup. The cluster works until the [certificates](users-and-certificates.md#the-clusters-authorities)"
                     + " expire"),
     AuthorityExpired(
             CredentialsSound,

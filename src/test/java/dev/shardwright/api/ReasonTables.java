@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The tables of condition reasons in docs/operations.md, each between two marks. */
+/** The tables of condition reasons in docs/reasons.md, each between two marks. */
 final class ReasonTables {
-    static final Path PAGE = Path.of("docs/operations.md");
+    static final Path PAGE = Path.of("docs/reasons.md");
 
     /** The order of the rows. */
     private static final List<String> STATUSES =

@@ -3,7 +3,7 @@ package dev.shardwright.api.kibana;
 import dev.shardwright.api.Reason;
 
 /**
- * The reasons of a Kibana's conditions, with their help texts. {@code make crds} creates the table in docs/operations.md
+ * The reasons of a Kibana's conditions, with their help texts. {@code make crds} creates the table in docs/reasons.md
  * from them.
  */
 public enum KibanaReason implements Reason {

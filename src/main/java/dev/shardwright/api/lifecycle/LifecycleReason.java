@@ -4,7 +4,7 @@ import dev.shardwright.api.Reason;
 
 /**
  * The reasons of an IndexLifecycle's condition Ready, and of the indices in {@code status.kept}, with their help texts.
- * {@code make crds} creates the table in docs/operations.md from them.
+ * {@code make crds} creates the table in docs/reasons.md from them.
  */
 public enum LifecycleReason implements Reason {
     Managing("True", "the rules are applied", "no action needed. The message has the next change"),

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * The reasons of the conditions and events of all kinds except ElasticClusters, with their help texts. The tables in
- * docs/operations.md are generated from them, and some messages of conditions contain them.
+ * docs/reasons.md are generated from them, and some messages of conditions contain them.
  */
 public enum SnapshotReason implements Reason {
     Verified(
