@@ -1,4 +1,4 @@
-# A cluster with a snapshot every night at two. Snapshots are kept for 30 days. Every Sunday a drill restores the newest
+# A cluster with a snapshot every night at 2:00. Snapshots are kept for 30 days. Every Sunday a drill restores the newest
 # one under other names, counts the documents, and deletes the restored indices. To see it: kubectl get essched -w
 # With throwAwayCluster instead of scratchIndices, the operator needs an additional permission: deploy/drill-clusters.
 # Replace the keys, bucket and region before you apply it.

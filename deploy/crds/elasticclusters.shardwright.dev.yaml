@@ -154,7 +154,7 @@ spec:
                         subjectAltNames:
                           description: "More host names and IP addresses for the certificate\
                             \ that the operator issues, for example search.example.org.\
-                            \ Always in it: the names of the Services, localhost,\
+                            \ It always has the names of the Services, localhost,\
                             \ and the address of a Service of type LoadBalancer. Nodes\
                             \ load a changed certificate without a restart."
                           items:
@@ -417,7 +417,7 @@ spec:
                                 maxLength: 32
                           requests:
                             type: object
-                            description: "What the scheduler sets aside, for example\
+                            description: "What the scheduler reserves, for example\
                               \ cpu: 500m, memory: 2Gi."
                             x-kubernetes-preserve-unknown-fields: true
                             properties:

@@ -63,8 +63,8 @@ spec:
                         \ or other period in the name of the index. Creation: from\
                         \ its creation. LastWrite: from the newest date in age.field,\
                         \ or from its creation if that is later. In all cases, the\
-                        \ age of an index that was rolled over counts at the earliest\
-                        \ from the rollover."
+                        \ age of an index that was rolled over never counts from before\
+                        \ the rollover."
                       enum:
                         - Creation
                         - LastWrite
@@ -190,15 +190,16 @@ spec:
                     \ always."
                   properties:
                     end:
-                      description: "When they end, for example \"05:00\". A merge\
-                        \ that has started before continues until it has finished."
+                      description: "End of the quiet hours, for example \"05:00\"\
+                        . A running merge continues until it has finished."
                       maxLength: 5
                       type: string
                       x-kubernetes-validations:
                         - message: end must be a time such as "22:00"
                           rule: "self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')"
                     start:
-                      description: "When they begin, for example \"22:00\"."
+                      description: "Start of the quiet hours, for example \"22:00\"\
+                        ."
                       maxLength: 5
                       type: string
                       x-kubernetes-validations:
@@ -206,8 +207,8 @@ spec:
                           rule: "self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')"
                     timeZone:
                       default: Etc/UTC
-                      description: "Their time zone, for example Europe/Berlin. Default\
-                        \ Etc/UTC."
+                      description: "Time zone of start and end, for example Europe/Berlin.\
+                        \ Default Etc/UTC."
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -428,7 +429,7 @@ spec:
           type: object
           description: "Optimizes, closes and deletes the old indices of a cluster,\
             \ one at a time. An index is deleted only if a snapshot has all of its\
-            \ documents, unless you allow it without."
+            \ documents, unless allowDeletionWithoutSnapshot is true."
           required:
             - spec
       served: true

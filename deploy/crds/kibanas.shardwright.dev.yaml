@@ -77,8 +77,8 @@ spec:
                     \ xpack.security.encryptionKey and xpack.reporting.encryptionKey,\
                     \ each of at least 32 characters. Default: <name>-encryption-keys,\
                     \ which the operator creates once and never deletes. Keep a copy:\
-                    \ without the first key, alerting rules and connectors cannot\
-                    \ be read."
+                    \ without the key of the saved objects, alerting rules and connectors\
+                    \ cannot be read."
                   maxLength: 253
                   minLength: 1
                   type: string
@@ -178,7 +178,7 @@ spec:
                           type: string
                         subjectAltNames:
                           description: "More host names and IP addresses for the certificate\
-                            \ that the operator issues. Always in it: the names of\
+                            \ that the operator issues. It always has the names of\
                             \ the Service, localhost, and the host of publicBaseUrl."
                           items:
                             type: string
@@ -296,7 +296,7 @@ spec:
                           maxLength: 32
                     requests:
                       type: object
-                      description: "What the scheduler sets aside, for example cpu:\
+                      description: "What the scheduler reserves, for example cpu:\
                         \ 500m, memory: 2Gi."
                       x-kubernetes-preserve-unknown-fields: true
                       properties:
@@ -308,8 +308,8 @@ spec:
                           maxLength: 32
                   type: object
                 secureSettings:
-                  description: "Secrets whose keys are settings of Kibana that nobody\
-                    \ may read in this resource, for example xpack.actions.preconfigured.mail.secrets.password.\
+                  description: "Secrets whose keys are settings of Kibana that must\
+                    \ stay secret, for example xpack.actions.preconfigured.mail.secrets.password.\
                     \ A change restarts Kibana."
                   items:
                     properties:
@@ -328,7 +328,7 @@ spec:
                     - secretName
                 snapshotBeforeUpgrade:
                   description: "true (default): if the cluster has a SnapshotRepository\
-                    \ that is not read-only, a Snapshot saves the saved objects before\
+                    \ that is not read-only, a Snapshot stores the saved objects before\
                     \ each upgrade of Kibana, which cannot be undone otherwise. false:\
                     \ Kibana is upgraded without a Snapshot."
                   type: boolean

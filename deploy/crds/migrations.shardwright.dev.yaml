@@ -217,7 +217,7 @@ spec:
                         client:
                           description: "Name of the S3 client in the keystore (s3.client.<name>.access_key).\
                             \ Default: on an ElasticCluster with Static credentials\
-                            \ the name of this resource, else default."
+                            \ the name of this resource, otherwise \"default\"."
                           maxLength: 100
                           minLength: 1
                           type: string

@@ -377,14 +377,15 @@ spec:
                   description: The result of the checks before the restore.
                   properties:
                     bytes:
-                      description: "Their size in the repository in bytes, if it is\
-                        \ known."
+                      description: "Size of the indices to restore, in bytes in the\
+                        \ repository, if it is known."
                       type: integer
                     clusterVersion:
-                      description: Version of the cluster that restores it.
+                      description: Version of the cluster that restores the snapshot.
                       type: string
                     first:
-                      description: "The first 20 of them, under their new names."
+                      description: "The first 20 indices to restore, under their new\
+                        \ names."
                       items:
                         type: string
                       type: array
@@ -407,7 +408,8 @@ spec:
                         type: string
                       type: array
                     shards:
-                      description: Number of their shards during the restore.
+                      description: Number of shards that the restored indices have
+                        during the restore.
                       type: integer
                     snapshotVersion:
                       description: Version of the server that took the snapshot.
@@ -460,13 +462,13 @@ spec:
                       description: How many indices differ.
                       type: integer
                     documents:
-                      description: How many documents they have.
+                      description: How many documents the compared indices have.
                       type: integer
                     indices:
                       description: How many indices were compared.
                       type: integer
                     mismatches:
-                      description: The first 20 of them.
+                      description: The first 20 indices that differ.
                       items:
                         properties:
                           expected:
@@ -487,8 +489,8 @@ spec:
                         type: object
                       type: array
                     mismatchesConfigMap:
-                      description: ConfigMap with all of them. Absent if there are
-                        20 or fewer.
+                      description: ConfigMap with all indices that differ. Absent
+                        if there are 20 or fewer.
                       type: string
                     notCompared:
                       description: "The first 20 restored indices that could not be\

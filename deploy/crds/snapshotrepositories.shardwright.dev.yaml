@@ -64,7 +64,7 @@ spec:
                     client:
                       description: "Name of the client in the keystore (azure.client.<name>.account).\
                         \ Default: on an ElasticCluster with credentialsSecretName\
-                        \ the name of this resource, else default."
+                        \ the name of this resource, otherwise \"default\"."
                       maxLength: 100
                       minLength: 1
                       type: string
@@ -213,7 +213,7 @@ spec:
                     client:
                       description: "Name of the client in the keystore (gcs.client.<name>.credentials_file).\
                         \ Default: on an ElasticCluster with credentialsSecretName\
-                        \ the name of this resource, else default."
+                        \ the name of this resource, otherwise \"default\"."
                       maxLength: 100
                       minLength: 1
                       type: string
@@ -272,7 +272,7 @@ spec:
                     client:
                       description: "Name of the S3 client in the keystore (s3.client.<name>.access_key).\
                         \ Default: on an ElasticCluster with Static credentials the\
-                        \ name of this resource, else default."
+                        \ name of this resource, otherwise \"default\"."
                       maxLength: 100
                       minLength: 1
                       type: string

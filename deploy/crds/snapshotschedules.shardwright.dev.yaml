@@ -129,7 +129,7 @@ spec:
                                   maxLength: 32
                             requests:
                               type: object
-                              description: "What the scheduler sets aside, for example\
+                              description: "What the scheduler reserves, for example\
                                 \ cpu: 500m, memory: 2Gi."
                               x-kubernetes-preserve-unknown-fields: true
                               properties:
@@ -443,8 +443,8 @@ spec:
                   description: How many successful snapshots of this schedule exist.
                   type: integer
                 lastDrillScheduled:
-                  description: The time for which the last drill was due that has
-                    started or was skipped (RFC 3339).
+                  description: Scheduled time of the last drill that has started or
+                    was skipped (RFC 3339).
                   type: string
                 lastFailedDrill:
                   description: The newest drill that failed or was skipped.
@@ -504,8 +504,8 @@ spec:
                       type: string
                   type: object
                 lastScheduled:
-                  description: The time for which the last run was due that has started
-                    or was skipped (RFC 3339).
+                  description: Scheduled time of the last run that has started or
+                    was skipped (RFC 3339).
                   type: string
                 lastSuccess:
                   description: The newest successful snapshot that exists.

@@ -23,9 +23,9 @@ output.elasticsearch:
   username: ${ELASTICSEARCH_USER}
   password: ${ELASTICSEARCH_PASSWORD}
   ssl.certificate_authorities: [/etc/elasticsearch-ca/ca.crt]
-  # By the time of the line, so that a line that is sent again meets the first one in the same index.
+  # By the time of the line, so that a line that is sent again goes to the same index as the first one.
   index: logs-%{+yyyy.MM.dd}
-  # Lines that Elasticsearch refuses for good, for example because of a field of another type. Otherwise they are dropped.
+  # Lines that Elasticsearch refuses permanently, for example because of a field of another type. Otherwise they are dropped.
   non_indexable_policy.dead_letter_index.index: <refused-{now/d}>
 
 setup.template.enabled: false

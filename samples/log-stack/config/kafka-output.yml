@@ -10,7 +10,7 @@ output.kafka:
   topic: logs
   # A line counts as sent when all brokers in sync have it. Otherwise a line is lost if the only broker that has it fails.
   required_acks: -1
-  # Longer lines are dropped, and the sender is told that they arrived. The limit of the brokers is the same.
+  # Longer lines are dropped, and the sender still gets an acknowledgement. The limit of the brokers is the same.
   max_message_bytes: 16000000
   # Wait for brokers. Otherwise Filebeat counts lines as sent while no broker answers, and they are lost
   # (https://github.com/elastic/beats/issues/35755).

@@ -30,7 +30,7 @@ public record HttpTls(
         @Size(max = 50)
         @JsonPropertyDescription(
                 "More host names and IP addresses for the certificate that the operator issues, for example"
-                        + " search.example.org. Always in it: the names of the Services, localhost, and the address of a"
+                        + " search.example.org. It always has the names of the Services, localhost, and the address of a"
                         + " Service of type LoadBalancer. Nodes load a changed certificate without a restart.")
         List<String> subjectAltNames) {
 

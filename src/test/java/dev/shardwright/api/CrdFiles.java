@@ -173,7 +173,7 @@ final class CrdFiles {
                         "spec.http.tls.disabled", "true: plain HTTP, for example behind a service mesh. Default false.")
                 .describe(
                         "spec.http.tls.subjectAltNames",
-                        "More host names and IP addresses for the certificate that the operator issues. Always in it:"
+                        "More host names and IP addresses for the certificate that the operator issues. It always has"
                                 + " the names of the Service, localhost, and the host of publicBaseUrl.")
                 .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST)
                 .maxProperties("spec.metadata.labels", MOST_LABELS)
@@ -190,7 +190,7 @@ final class CrdFiles {
     /** Requests and limits. In a pod, cpu can be a number such as 0.5, which no type of a schema allows beside texts. */
     private static void resources(SchemaEditor schema, String path) {
         schema.remove(path, "claims")
-                .describe(path + ".requests", "What the scheduler sets aside, for example cpu: 500m, memory: 2Gi.")
+                .describe(path + ".requests", "What the scheduler reserves, for example cpu: 500m, memory: 2Gi.")
                 .describe(path + ".limits", "What the container may use at most, for example memory: 2Gi.")
                 .maxValueLength(path + ".requests", 32)
                 .maxValueLength(path + ".limits", 32)

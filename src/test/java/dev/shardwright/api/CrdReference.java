@@ -38,7 +38,7 @@ final class CrdReference {
         line("## Objects of an ElasticCluster");
         line("");
         line(
-                "The operator makes these objects in the namespace of the ElasticCluster. They are deleted with it, except volumes.");
+                "The operator creates these objects in the namespace of the ElasticCluster. They are deleted with it, except volumes.");
         line("");
         line("| kind | name | purpose |");
         line("|---|---|---|");
@@ -106,6 +106,10 @@ final class CrdReference {
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             String child = path + "." + property.getKey();
             JsonNode field = property.getValue();
+            if (!field.has("type") && !field.has("description")) {
+                // Declared only so that validation rules can read it: its parent describes it.
+                continue;
+            }
             String name = required.contains(property.getKey()) ? "**`" + child + "`**" : "`" + child + "`";
             row(name, field);
             JsonNode items = field.path("items");
@@ -116,11 +120,15 @@ final class CrdReference {
     private void row(String name, JsonNode field) {
         String standard = field.has("default") ? "`" + field.get("default").asText() + "`" : "";
         StringJoiner description = new StringJoiner(" ");
-        description.add(field.path("description").asText());
-        messages(field).forEach(message -> description.add("<br>Rule: " + message + "."));
-        messages(field.path("items")).forEach(message -> description.add("<br>Rule: " + message + "."));
+        description.add(escapeAngles(field.path("description").asText()));
+        messages(field).forEach(message -> description.add(ruleInCell(message)));
+        messages(field.path("items")).forEach(message -> description.add(ruleInCell(message)));
         line("| " + name + " | " + type(field) + " | " + standard + " | "
                 + escape(description.toString().strip()) + " |");
+    }
+
+    private static String ruleInCell(String message) {
+        return "<br>Rule: " + message + (message.endsWith(".") ? "" : ".");
     }
 
     private void rules(String title, JsonNode schema) {
@@ -136,7 +144,7 @@ final class CrdReference {
         List<String> messages = new ArrayList<>();
         schema.path("x-kubernetes-validations")
                 .forEach(rule -> messages.add(escapeAngles(rule.path("message").asText())));
-        return messages;
+        return messages.stream().distinct().toList();
     }
 
     private static String type(JsonNode field) {
@@ -186,10 +194,7 @@ final class CrdReference {
     }
 
     private static String escape(String cell) {
-        return cell.replace("|", "\\|")
-                .replace("<cluster>", "&lt;cluster&gt;")
-                .replace("<pool>", "&lt;pool&gt;")
-                .replace("<version>", "&lt;version&gt;");
+        return cell.replace("|", "\\|");
     }
 
     private static String escapeAngles(String text) {

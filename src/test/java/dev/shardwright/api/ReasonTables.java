@@ -72,7 +72,7 @@ final class ReasonTables {
     }
 
     private static String tableOfLifecycles() {
-        return "| Ready, or | reason | means | do |\n|---|---|---|---|\n"
+        return "| Ready, kept or event | reason | means | do |\n|---|---|---|---|\n"
                 + Arrays.stream(LifecycleReason.values())
                         .map(reason -> "| %s | `%s` | %s | %s |\n"
                                 .formatted(reason.status(), reason, reason.meaning(), reason.help()))

@@ -117,7 +117,7 @@ public record KibanaSpec(
         Map<String, Object> podTemplate,
 
         @Size(max = 100)
-        @JsonPropertyDescription("Secrets whose keys are settings of Kibana that nobody may read in this resource, for"
+        @JsonPropertyDescription("Secrets whose keys are settings of Kibana that must stay secret, for"
                 + " example xpack.actions.preconfigured.mail.secrets.password. A change restarts Kibana.")
         List<SecretRef> secureSettings,
 
@@ -126,7 +126,7 @@ public record KibanaSpec(
         @JsonPropertyDescription("Secret with the encryption keys of Kibana: xpack.encryptedSavedObjects.encryptionKey,"
                 + " xpack.security.encryptionKey and xpack.reporting.encryptionKey, each of at least 32 characters."
                 + " Default: <name>-encryption-keys, which the operator creates once and never deletes. Keep a"
-                + " copy: without the first key, alerting rules and connectors cannot be read.")
+                + " copy: without the key of the saved objects, alerting rules and connectors cannot be read.")
         String encryptionKeysSecretName,
 
         @JsonPropertyDescription(
@@ -135,7 +135,7 @@ public record KibanaSpec(
         PodUser podUser,
 
         @JsonPropertyDescription(
-                "true (default): if the cluster has a SnapshotRepository that is not read-only, a Snapshot saves the saved"
+                "true (default): if the cluster has a SnapshotRepository that is not read-only, a Snapshot stores the saved"
                         + " objects before each upgrade of Kibana, which cannot be undone otherwise. false: Kibana is"
                         + " upgraded without a Snapshot.")
         Boolean snapshotBeforeUpgrade,

@@ -17,7 +17,7 @@ public record IndexAge(
         @JsonPropertyDescription(
                 "Name (default): from the end of the day, month or other period in the name of the index. Creation: from"
                         + " its creation. LastWrite: from the newest date in age.field, or from its creation if that is"
-                        + " later. In all cases, the age of an index that was rolled over counts at the earliest from"
+                        + " later. In all cases, the age of an index that was rolled over never counts from before"
                         + " the rollover.")
         AgeSource from,
 

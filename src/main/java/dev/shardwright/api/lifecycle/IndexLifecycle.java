@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 /** Optimizes, closes and deletes the old indices of a cluster. */
 @JsonClassDescription(
         "Optimizes, closes and deletes the old indices of a cluster, one at a time. An index is deleted only"
-                + " if a snapshot has all of its documents, unless you allow it without.")
+                + " if a snapshot has all of its documents, unless allowDeletionWithoutSnapshot is true.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
 @Kind("IndexLifecycle")

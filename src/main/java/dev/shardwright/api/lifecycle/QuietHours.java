@@ -12,19 +12,19 @@ public record QuietHours(
         @Required
         @Size(max = 5)
         @ValidationRule(value = QuietHours.TIME, message = "start" + QuietHours.MESSAGE)
-        @JsonPropertyDescription("When they begin, for example \"22:00\".")
+        @JsonPropertyDescription("Start of the quiet hours, for example \"22:00\".")
         String start,
 
         @Required
         @Size(max = 5)
         @ValidationRule(value = QuietHours.TIME, message = "end" + QuietHours.MESSAGE)
         @JsonPropertyDescription(
-                "When they end, for example \"05:00\". A merge that has started before continues until it has finished.")
+                "End of the quiet hours, for example \"05:00\". A running merge continues until it has finished.")
         String end,
 
         @Size(min = 1, max = 64)
         @Default("Etc/UTC")
-        @JsonPropertyDescription("Their time zone, for example Europe/Berlin. Default Etc/UTC.")
+        @JsonPropertyDescription("Time zone of start and end, for example Europe/Berlin. Default Etc/UTC.")
         String timeZone) {
     static final String TIME = "self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')";
     static final String MESSAGE = " must be a time such as \"22:00\"";

@@ -29,7 +29,7 @@ public record GcsLocation(
                 value = "self.matches('^[a-z0-9]([-_a-z0-9]*[a-z0-9])?$')",
                 message = "gcs.client must contain only lower-case letters, digits, - and _")
         @JsonPropertyDescription("Name of the client in the keystore (gcs.client.<name>.credentials_file). Default: on"
-                + " an ElasticCluster with credentialsSecretName the name of this resource, else default.")
+                + " an ElasticCluster with credentialsSecretName the name of this resource, otherwise \"default\".")
         String client,
 
         @Size(min = 1, max = 253)

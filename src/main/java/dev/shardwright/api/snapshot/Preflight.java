@@ -11,13 +11,13 @@ public record Preflight(
         @JsonPropertyDescription("Number of indices to restore.")
         Integer indices,
 
-        @JsonPropertyDescription("The first 20 of them, under their new names.")
+        @JsonPropertyDescription("The first 20 indices to restore, under their new names.")
         List<String> first,
 
-        @JsonPropertyDescription("Number of their shards during the restore.")
+        @JsonPropertyDescription("Number of shards that the restored indices have during the restore.")
         Integer shards,
 
-        @JsonPropertyDescription("Their size in the repository in bytes, if it is known.")
+        @JsonPropertyDescription("Size of the indices to restore, in bytes in the repository, if it is known.")
         Long bytes,
 
         @JsonPropertyDescription("Bytes that the data nodes can store before they reach the low disk watermark.")
@@ -26,7 +26,7 @@ public record Preflight(
         @JsonPropertyDescription("Version of the server that took the snapshot.")
         String snapshotVersion,
 
-        @JsonPropertyDescription("Version of the cluster that restores it.")
+        @JsonPropertyDescription("Version of the cluster that restores the snapshot.")
         String clusterVersion,
 
         @JsonPropertyDescription("Why the restore cannot begin. Empty if it can.")

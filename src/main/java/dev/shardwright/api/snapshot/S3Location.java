@@ -42,7 +42,7 @@ public record S3Location(
                 value = "self.matches('^[a-z0-9]([-_a-z0-9]*[a-z0-9])?$')",
                 message = "s3.client must contain only lower-case letters, digits, - and _")
         @JsonPropertyDescription("Name of the S3 client in the keystore (s3.client.<name>.access_key). Default: on an"
-                + " ElasticCluster with Static credentials the name of this resource, else default.")
+                + " ElasticCluster with Static credentials the name of this resource, otherwise \"default\".")
         String client,
 
         @JsonPropertyDescription("The credentials that the nodes use for S3. Default: type InstanceRole.")

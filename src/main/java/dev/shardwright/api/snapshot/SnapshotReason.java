@@ -197,7 +197,7 @@ public enum SnapshotReason implements Reason {
     Unauthorized(
             Repository,
             "Unknown",
-            "the cluster refuses the user of the operator. On the first repository of a cluster, its rights take up to"
+            "the cluster refuses the user of the operator. On the first repository of a cluster, new permissions take up to"
                     + " two minutes to reach the nodes",
             "for an external cluster, correct the credentials or their permissions. For an Amazon domain, see [its"
                     + " permissions](migrate-from-amazon.md#permissions)"),
@@ -416,13 +416,13 @@ public enum SnapshotReason implements Reason {
     CountMismatch(
             Restore,
             "False",
-            "an index has another number of documents than expected",
+            "the number of documents of an index is not as expected",
             "the message has both numbers. `status.verification` has the first 20 differences, and a ConfigMap has"
                     + " all"),
     DocumentMismatch(
             Restore,
             "False",
-            "a document has other content than expected",
+            "the content of a document is not as expected",
             "the message names it. `status.verification` has the first 20 differences, and a ConfigMap has all"),
     NotCounted(Restore, "False", "an index could not be compared", "see the message"),
     RestoreFailed(
@@ -499,9 +499,9 @@ public enum SnapshotReason implements Reason {
     DiskTooSmall(
             Restore,
             "False",
-            "the data nodes have not enough disk space",
+            "the data nodes do not have enough disk space",
             "enlarge the volumes, add nodes, or restore fewer indices"),
-    TooManyShards(Restore, "False", "the cluster does not allow so many shards", "add nodes, or restore fewer indices"),
+    TooManyShards(Restore, "False", "the shard limit would be exceeded", "add nodes, or restore fewer indices"),
     AllocationDisabled(
             Restore, "False", "the cluster allocates no shards", "set `cluster.routing.allocation.enable` to all"),
     SnapshotRuns(

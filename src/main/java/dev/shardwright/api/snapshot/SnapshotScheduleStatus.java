@@ -21,7 +21,7 @@ public record SnapshotScheduleStatus(
         @JsonPropertyDescription("The times at which drills are due. Absent without a drill.")
         FollowedTimes followedDrill,
 
-        @JsonPropertyDescription("The time for which the last run was due that has started or was skipped (RFC 3339).")
+        @JsonPropertyDescription("Scheduled time of the last run that has started or was skipped (RFC 3339).")
         String lastScheduled,
 
         @JsonPropertyDescription("The newest successful snapshot that exists.")
@@ -39,8 +39,7 @@ public record SnapshotScheduleStatus(
         @JsonPropertyDescription("The newest drill that failed or was skipped.")
         ScheduledRun lastFailedDrill,
 
-        @JsonPropertyDescription(
-                "The time for which the last drill was due that has started or was skipped (RFC 3339).")
+        @JsonPropertyDescription("Scheduled time of the last drill that has started or was skipped (RFC 3339).")
         String lastDrillScheduled,
 
         @JsonPropertyDescription("The newest drill whose restored indices are deleted.")

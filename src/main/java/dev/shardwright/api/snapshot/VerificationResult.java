@@ -11,16 +11,18 @@ public record VerificationResult(
         @JsonPropertyDescription("How many indices were compared.")
         Integer indices,
 
-        @JsonPropertyDescription("How many documents they have.")
+        @JsonPropertyDescription("How many documents the compared indices have.")
         Long documents,
 
         @JsonPropertyDescription("How many documents were compared by their hash.")
         Integer samples,
 
         @JsonPropertyDescription("How many indices differ.") Integer differing,
-        @JsonPropertyDescription("The first 20 of them.") List<Mismatch> mismatches,
 
-        @JsonPropertyDescription("ConfigMap with all of them. Absent if there are 20 or fewer.")
+        @JsonPropertyDescription("The first 20 indices that differ.")
+        List<Mismatch> mismatches,
+
+        @JsonPropertyDescription("ConfigMap with all indices that differ. Absent if there are 20 or fewer.")
         String mismatchesConfigMap,
 
         @JsonPropertyDescription(

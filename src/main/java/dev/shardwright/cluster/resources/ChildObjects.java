@@ -36,7 +36,7 @@ public final class ChildObjects {
             kubernetes(
                     PersistentVolumeClaim.class,
                     Names.claim(NODE),
-                    "The data of a node. Stays when the ElasticCluster is deleted, unless `volumeRetention` is `Delete`"),
+                    "The data of a node. Kept when the ElasticCluster is deleted, unless `volumeRetention` is `Delete`"),
             planned(
                     ControllerRevision.class,
                     Names.revision(CLUSTER, POOL, "<hash>"),
@@ -49,7 +49,7 @@ public final class ChildObjects {
                     Writer.BeforePods,
                     ServiceAccount.class,
                     Names.serviceAccount(CLUSTER),
-                    "The service account of the pods. It has no rights and no token",
+                    "The service account of the pods. It has no permissions and no token",
                     spec -> true,
                     NodeServiceAccount::of),
             spec(
@@ -70,13 +70,13 @@ public final class ChildObjects {
                     Writer.AfterPods,
                     NetworkPolicy.class,
                     Names.networkPolicy(CLUSTER),
-                    "Only nodes of this cluster reach its transport port. Not there if `networkPolicy.disabled` is true",
+                    "Only nodes of this cluster reach its transport port. Absent if `networkPolicy.disabled` is true",
                     spec -> !spec.networkPolicy().disabled(),
                     NodeNetworkPolicy::of),
             planned(
                     ConfigMap.class,
                     Names.bootstrap(CLUSTER),
-                    "The first master nodes. Only there until the cluster has formed"),
+                    "The first master nodes. Exists only until the cluster has formed"),
             planned(
                     ConfigMap.class,
                     Names.zones(CLUSTER),
