@@ -1,0 +1,136 @@
+package dev.shardwright.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The structure of the documentation: links, first sentences, and the length of the README. */
+class DocumentationTest {
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)");
+    private static final Pattern PAGE_NAME = Pattern.compile("\\b(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+
+    @Test
+    void relativeLinksAndAnchorsExist() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path page : pages("README.md", "CONTRIBUTING.md", "docs", "samples", "dev", "deploy", "src")) {
+            brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void pagesThatMessagesAndManifestsNameExist() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path file : files("src/main/java", "deploy", "samples")) {
+            for (String link : matches(PAGE_NAME, Files.readString(file))) {
+                if (!exists(Path.of("README.md"), link)) {
+                    broken.add(file + ": " + link);
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void brokenLinksAreFound(@TempDir Path directory) throws IOException {
+        Path page = Files.writeString(directory.resolve("a.md"), """
+                # A node's `spec`
+                ## Twice
+                ## Twice
+                ```sh
+                # comment
+                ```
+                [good](#a-nodes-spec) [good](a.md#twice-1) [good](https://example.org/b.md)
+                [bad](b.md) [bad](a.md#twice-2) [bad](#comment)
+                """);
+
+        assertThat(brokenLinks(page)).containsExactly("b.md", "a.md#twice-2", "#comment");
+    }
+
+    @Test
+    void readmeHasAtMost200Lines() throws IOException {
+        assertThat(Files.readAllLines(Path.of("README.md"))).hasSizeLessThanOrEqualTo(200);
+    }
+
+    @Test
+    void eachPageBeginsWithWhatTheReaderWillBeAbleToDo() throws IOException {
+        for (Path page : pages("docs", "samples", "CONTRIBUTING.md", "dev/README.md")) {
+            String first = Files.readAllLines(page).stream()
+                    .filter(line -> !line.isBlank() && !line.startsWith("# ") && !line.startsWith("<!--"))
+                    .findFirst()
+                    .orElse("");
+            assertThat(first).as("%s", page).matches("(After reading this page, you|On this page you can) .+");
+        }
+    }
+
+    private static List<String> brokenLinks(Path page) throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (String link : matches(RELATIVE_LINK, withoutCodeBlocks(page))) {
+            if (!exists(page, link)) {
+                broken.add(link);
+            }
+        }
+        return broken;
+    }
+
+    private static boolean exists(Path from, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? from : from.resolveSibling(parts[0]);
+        return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));
+    }
+
+    /** As on GitHub: lower case, without punctuation, and with a number if the heading is repeated. */
+    private static Set<String> anchors(Path page) throws IOException {
+        Set<String> anchors = new HashSet<>();
+        for (String heading : matches(HEADING, withoutCodeBlocks(page))) {
+            String name =
+                    heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
+            String anchor = name;
+            for (int number = 1; anchors.contains(anchor); number++) {
+                anchor = name + "-" + number;
+            }
+            anchors.add(anchor);
+        }
+        return anchors;
+    }
+
+    private static String withoutCodeBlocks(Path page) throws IOException {
+        return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+    }
+
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+
+    private static List<Path> pages(String... roots) throws IOException {
+        return files(roots).stream()
+                .filter(file -> file.toString().endsWith(".md"))
+                .toList();
+    }
+
+    /** Without hidden files, which editors and file managers create. */
+    private static List<Path> files(String... roots) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (String root : roots) {
+            try (Stream<Path> tree = Files.walk(Path.of(root))) {
+                tree.filter(file -> Files.isRegularFile(file)
+                                && !file.getFileName().toString().startsWith("."))
+                        .forEach(files::add);
+            }
+        }
+        return files;
+    }
+}
