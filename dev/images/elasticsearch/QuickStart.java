@@ -1,3 +1,5 @@
+import static java.lang.constant.ConstantDescs.CD_Map;
+
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -17,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Takes out of Elasticsearch 8 and 9 what costs seconds at each start and no test is about: the check of what plugins may do,
- * which changes classes of the JDK and so rules out class data archives, and most iterations of key derivations. The
- * argument is the home of Elasticsearch.
+ * which changes classes of the JDK and so rules out class data archives, the search for duplicate classes in plugins, and most
+ * iterations of key derivations. The argument is the home of Elasticsearch.
  */
 final class QuickStart {
     private static final ClassDesc STREAM = ClassDesc.of("java.util.stream.Stream");
@@ -40,6 +42,12 @@ final class QuickStart {
                 "lib", "org.elasticsearch.entitlement.bootstrap.EntitlementBootstrap", "bootstrap", CodeBuilder::return_);
         elasticsearch.begin(
                 "lib", "org.elasticsearch.bootstrap.Elasticsearch", "entitlementSelfTest", CodeBuilder::return_);
+        elasticsearch.begin(
+                "lib",
+                "org.elasticsearch.entitlement.runtime.policy.PolicyUtils",
+                "createPluginPolicies",
+                code -> code.invokestatic(CD_Map, "of", MethodTypeDesc.of(CD_Map), true).areturn());
+        elasticsearch.begin("lib", "org.elasticsearch.plugins.PluginsUtils", "checkBundleJarHell", CodeBuilder::return_);
         elasticsearch.begin(
                 "lib",
                 "org.elasticsearch.common.settings.KeyStoreWrapper",

@@ -103,14 +103,17 @@ elasticsearch_archives() {
     sh -c 'mount --bind "$1" "$1" && cd "$1" && mount --rbind /dev dev && mount -t proc proc proc && exec chroot --userspec=1000:0 . bash -c "$2"' sh "$root" '
       cd /usr/share/elasticsearch
       export ELASTIC_CONTAINER=true ES_JAVA_OPTS="-Xms512m -Xmx512m -XX:ArchiveClassesAtExit=$PWD/server.jsa"
-      export CLI_JAVA_OPTS="-XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit=$PWD/launcher.jsa"
+      export CLI_JAVA_OPTS="-XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit=$PWD/launcher-%p.jsa -Xlog:disable"
       while read -r line; do
         echo "$line"
         [[ $line != *\"started* ]] || kill $!
       done < <(exec bin/elasticsearch </dev/null 2>&1)' >../log
   grep -q '"started' ../log || { cat ../log >&2; die "Elasticsearch did not start"; }
   mkdir -p $home/config/jvm.options.d
-  mv "$root/$home"/{server,launcher}.jsa $home/
+  mv "$root/$home/server.jsa" $home/
+  # Version 9 starts two programs with the same options. The larger one gets the archive.
+  # shellcheck disable=SC2012
+  mv "$(ls -S "$root/$home"/launcher-*.jsa | head -n 1)" $home/launcher.jsa
   echo -XX:SharedArchiveFile=/$home/server.jsa >$home/config/jvm.options.d/archive.options
   elasticsearch_owners
 }

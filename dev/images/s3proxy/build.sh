@@ -9,7 +9,7 @@ build_s3proxy() {
   # It holds every signed request in memory while it checks the signature.
   java_server "$S3PROXY_IMAGE" '{"User": "1000:0", "WorkingDir": "/tmp", "ExposedPorts": {"8080/tcp": {}},
     "Env": ["PATH=/usr/lib/java/bin:/usr/sbin:/usr/bin"],
-    "Entrypoint": ["java", "-Xmx384m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-jar", "/usr/share/s3proxy/s3proxy.jar",
+    "Entrypoint": ["java", "-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-jar", "/usr/share/s3proxy/s3proxy.jar",
       "--properties", "/etc/s3proxy/s3proxy.properties"]}' \
     s3proxy_server "$HERE/s3proxy/build.sh"
 }
