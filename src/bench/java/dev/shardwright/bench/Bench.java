@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * exit code says whether everything could be measured, not whether goals were met.
  */
 final class Bench {
-    private static final List<String> ORDER = List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "start");
+    private static final List<String> ORDER =
+            List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "shards", "start");
 
     private Bench() {}
 
@@ -53,6 +54,7 @@ final class Bench {
         return switch (name) {
             case "one" -> new OneSection();
             case "passes" -> new PassesSection();
+            case "shards" -> new ShardsSection();
             case "start" -> new StartSection();
             default ->
                 MassSection.clusters(name)

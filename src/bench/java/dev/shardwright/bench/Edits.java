@@ -38,7 +38,7 @@ final class Edits {
 
     private record Look(Instant at, double memory, OptionalDouble heap) {}
 
-    static List<Line> measure(Bed bed, Fleet fleet) {
+    static List<Line> measure(Installation installation, Fleet fleet) {
         fleet.space()
                 .apply(new SecretBuilder()
                         .withNewMetadata()
@@ -47,8 +47,8 @@ final class Edits {
                         .addToStringData(Map.of("bench.key", "value"))
                         .build());
         Edits edits = new Edits(fleet);
-        OperatorProcess process = bed.process();
-        Door door = bed.door();
+        OperatorProcess process = installation.process();
+        OperatorEndpoint endpoint = installation.endpoint();
         List<Look> looks = new CopyOnWriteArrayList<>();
         Instant began = Instant.now();
         double before = process.cpu();
@@ -57,13 +57,13 @@ final class Edits {
                 Repeatedly looking = Repeatedly.every(
                         "memory",
                         BETWEEN_LOOKS,
-                        () -> looks.add(new Look(Instant.now(), process.memory(), door.liveHeap())))) {
+                        () -> looks.add(new Look(Instant.now(), process.memory(), endpoint.liveHeap())))) {
             Pause.of("an edit each second", Size.EDITS.seconds());
             made = editing.times();
             Console.say("  %d edits, %d looks at the memory".formatted(made, looking.times()));
         }
         Instant ended = Instant.now();
-        Requests requests = bed.requests(began, ended);
+        Requests requests = installation.requests(began, ended);
         double early = memory(looks, began, EARLY_FROM, EARLY_TO);
         double late = memory(looks, began, LATE_FROM, 1);
         List<Line> lines = new ArrayList<>(List.of(

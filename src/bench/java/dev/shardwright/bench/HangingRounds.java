@@ -13,10 +13,10 @@ final class HangingRounds {
     private static final int TOUCHES_A_SECOND = 4;
 
     private final SimulatedClusters clusters;
-    private final PassStream passes;
+    private final ReconcileRecording passes;
     private final Map<Mode, List<List<Double>>> rounds = new EnumMap<>(Mode.class);
 
-    HangingRounds(SimulatedClusters clusters, PassStream passes) {
+    HangingRounds(SimulatedClusters clusters, ReconcileRecording passes) {
         this.clusters = clusters;
         this.passes = passes;
     }

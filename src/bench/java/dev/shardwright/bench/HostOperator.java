@@ -45,8 +45,8 @@ final class HostOperator implements AutoCloseable {
         return new OperatorProcess(process.pid());
     }
 
-    Door door() {
-        return new Door("127.0.0.1", PORT);
+    OperatorEndpoint endpoint() {
+        return new OperatorEndpoint("127.0.0.1", PORT);
     }
 
     /** Stops it as the kubelet does: with some time to end by itself. */

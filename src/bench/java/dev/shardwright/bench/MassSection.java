@@ -43,29 +43,29 @@ final class MassSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Bed bed = Bed.fresh()) {
-            Fleet fleet = Fleet.unschedulable(bed.space("mass"), clusters);
-            formation(bed, fleet);
-            idle(bed);
+        try (Installation installation = Installation.fresh()) {
+            Fleet fleet = Fleet.unschedulable(installation.space("mass"), clusters);
+            formation(installation, fleet);
+            idle(installation);
             if (clusters >= Size.LARGE.number()) {
-                lines.addAll(Restart.measure(bed, clusters));
-                lines.addAll(Edits.measure(bed, fleet));
+                lines.addAll(Restart.measure(installation, clusters));
+                lines.addAll(Edits.measure(installation, fleet));
             }
             return List.copyOf(lines);
         }
     }
 
-    private void formation(Bed bed, Fleet fleet) {
-        OperatorProcess process = bed.process();
+    private void formation(Installation installation, Fleet fleet) {
+        OperatorProcess process = installation.process();
         double before = process.cpu();
         Fleet.Made made = fleet.apply();
         double cpuSets = process.cpu() - before;
         Console.say("  all StatefulSets after %.1f s, %.1f CPU s".formatted(made.seconds(), cpuSets));
         fleet.awaitPods();
-        Instant settled = settled(bed, fleet);
+        Instant settled = settled(installation, fleet);
         double cpuSettled = process.cpu() - before;
-        Requests untilSets = bed.requests(made.began(), made.sets());
-        Requests untilSettled = bed.requests(made.began(), Instant.now());
+        Requests untilSets = installation.requests(made.began(), made.sets());
+        Requests untilSettled = installation.requests(made.began(), Instant.now());
         double writes = (double) untilSets.writes().size() / clusters;
         lines.add(targets.secondsLine(made.seconds()));
         lines.add(targets.writesLine(writes).detail("requests a cluster: " + Requested.byVerb(untilSets, clusters)));
@@ -93,24 +93,24 @@ final class MassSection implements Section {
     }
 
     /** Each cluster is told, after a while, that no node takes its pods; nothing more happens then. */
-    private Instant settled(Bed bed, Fleet fleet) {
+    private Instant settled(Installation installation, Fleet fleet) {
         AtomicReference<Instant> last = new AtomicReference<>();
         Waiting.until("all clusters settled", PATIENCE, () -> fleet.stalled() + " of " + clusters, () -> {
-            last.set(Quiet.await(bed));
+            last.set(Quiet.await(installation));
             return fleet.stalled() >= clusters;
         });
         return last.get();
     }
 
-    private void idle(Bed bed) {
-        OperatorProcess process = bed.process();
+    private void idle(Installation installation) {
+        OperatorProcess process = installation.process();
         double before = process.cpu();
         Instant from = Instant.now();
         Pause.of("idle", Size.IDLE.seconds());
         Instant to = Instant.now();
         double minutes = Duration.between(from, to).toMillis() / 60_000.0;
         lines.add(targets.idleLine((process.cpu() - before) / minutes));
-        Requests made = bed.requests(from, to);
+        Requests made = installation.requests(from, to);
         lines.add(Line.of(
                         "idle-requests",
                         "requests in an idle minute",

@@ -41,16 +41,16 @@ final class OneSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Bed bed = Bed.fresh()) {
+        try (Installation installation = Installation.fresh()) {
             int pairs = Size.PAIRS.number();
             for (int pair = 0; pair < pairs; pair++) {
                 // Which is first alternates, as the second finds warmer caches; the last of all is ours, and stays.
                 if ((pairs - pair) % 2 == 1) {
-                    byHand(bed);
-                    ours(bed, pair == pairs - 1);
+                    byHand(installation);
+                    ours(installation, pair == pairs - 1);
                 } else {
-                    ours(bed, false);
-                    byHand(bed);
+                    ours(installation, false);
+                    byHand(installation);
                 }
             }
             List<Line> idle = List.copyOf(lines);
@@ -72,8 +72,8 @@ final class OneSection implements Section {
         }
     }
 
-    private void byHand(Bed bed) {
-        try (Space space = bed.space("hand")) {
+    private void byHand(Installation installation) {
+        try (Space space = installation.space("hand")) {
             Baseline baseline = Baseline.of(spec());
             Instant began = Instant.now();
             baseline.apply(space).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
@@ -82,32 +82,33 @@ final class OneSection implements Section {
         }
     }
 
-    private void ours(Bed bed, boolean last) {
-        try (Space space = bed.space("one")) {
+    private void ours(Installation installation, boolean last) {
+        try (Space space = installation.space("one")) {
             Instant began = Instant.now();
             Cluster cluster = space.apply(SAMPLE);
             cluster.elastic().awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
             ours.add(since(began));
             cluster.awaitGreen();
-            Requests made = bed.requests(began, Instant.now()).in(space.name()).writes();
+            Requests made =
+                    installation.requests(began, Instant.now()).in(space.name()).writes();
             writes.add((double) made.size());
             Console.say("  by the operator: green after %.1f s, %s".formatted(ours.getLast(), made));
             if (last) {
-                idle(bed);
+                idle(installation);
             }
         }
     }
 
-    private void idle(Bed bed) {
-        Quiet.await(bed);
-        OperatorProcess process = bed.process();
+    private void idle(Installation installation) {
+        Quiet.await(installation);
+        OperatorProcess process = installation.process();
         Duration time = Size.GREEN_IDLE.seconds();
         double before = process.cpu();
         Instant from = Instant.now();
         Pause.of("green and idle", time);
         Instant to = Instant.now();
         double cpu = process.cpu() - before;
-        Requests made = bed.requests(from, to);
+        Requests made = installation.requests(from, to);
         String during = "%s idle minutes: ".formatted(Figure.text(time.toSeconds() / 60.0));
         lines.add(Line.of("idle-reads", during + "reads", made.reads().size(), "", Goal.exactly(0))
                 .eck("0"));

@@ -28,14 +28,14 @@ final class PassesSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Bed bed = Bed.fresh();
-                Space space = bed.space("passes");
+        try (Installation installation = Installation.fresh();
+                Space space = installation.space("passes");
                 SimulatedClusters clusters = new SimulatedClusters(space);
-                PassStream passes = PassStream.of(bed)) {
+                ReconcileRecording passes = ReconcileRecording.of(installation)) {
             for (int size : List.of(1, HANGING_AMONG, Size.SIMULATED.number())) {
                 clusters.grow(size);
-                Quiet.await(bed);
-                measure(bed, clusters, passes);
+                Quiet.await(installation);
+                measure(installation, clusters, passes);
                 if (size == HANGING_AMONG) {
                     lines.addAll(new HangingRounds(clusters, passes).measure());
                 }
@@ -44,7 +44,7 @@ final class PassesSection implements Section {
         }
     }
 
-    private void measure(Bed bed, SimulatedClusters clusters, PassStream passes) {
+    private void measure(Installation installation, SimulatedClusters clusters, ReconcileRecording passes) {
         String of = clusters.size() + (clusters.size() == 1 ? " cluster: " : " clusters: ");
         String id = "-" + clusters.size();
         List<Double> calm;
@@ -52,7 +52,7 @@ final class PassesSection implements Section {
         try (Touches touches = Touches.regular(clusters, TOUCHES_A_SECOND)) {
             calm = window(passes, cluster -> true);
             Console.say("  touches: " + touches.made());
-            threads = bed.process().threads();
+            threads = installation.process().threads();
         }
         lines.add(Line.of("p50" + id, of + "a pass, median", Percentile.of(calm, 0.5), "ms"));
         lines.add(Line.of("p99" + id, of + "a pass, 99th percentile", Percentile.of(calm, 0.99), "ms")
@@ -67,7 +67,7 @@ final class PassesSection implements Section {
     }
 
     /** The passes of the time that begins now, in milliseconds. */
-    static List<Double> window(PassStream passes, Predicate<String> wanted) {
+    static List<Double> window(ReconcileRecording passes, Predicate<String> wanted) {
         Instant from = Instant.now();
         Pause.of("passes", Size.ROUND.seconds());
         List<Double> found = passes.between(from, Instant.now(), wanted);

@@ -15,7 +15,7 @@ final class Quiet {
     private Quiet() {}
 
     /** Waits until it has written nothing for {@link Size#QUIET}; gives the time of its last write, or of the call. */
-    static Instant await(Bed bed) {
+    static Instant await(Installation installation) {
         Instant from = Instant.now();
         Instant[] last = {from};
         Instant[] looked = {from};
@@ -25,7 +25,7 @@ final class Quiet {
             if (Duration.between(looked[0], now).compareTo(BETWEEN_LOOKS) < 0) {
                 return false;
             }
-            var made = bed.requests(looked[0].minusSeconds(1), now).writes();
+            var made = installation.requests(looked[0].minusSeconds(1), now).writes();
             looked[0] = now;
             writes.set(made.size());
             made.all().forEach(r -> last[0] = r.at().isAfter(last[0]) ? r.at() : last[0]);

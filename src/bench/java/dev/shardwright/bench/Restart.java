@@ -15,25 +15,26 @@ final class Restart {
 
     private Restart() {}
 
-    static List<Line> measure(Bed bed, int clusters) {
-        Pod old = bed.operatorPod();
+    static List<Line> measure(Installation installation, int clusters) {
+        Pod old = installation.operatorPod();
         Instant began = Instant.now();
-        bed.client()
+        installation
+                .client()
                 .pods()
                 .inNamespace(Operator.NAMESPACE)
                 .withName(old.getMetadata().getName())
                 .delete();
         long[] seen = {0};
         Waiting.until("every cluster seen again", PATIENCE, () -> seen[0] + " of " + clusters, () -> {
-            Pod now = bed.operatorPod();
+            Pod now = installation.operatorPod();
             boolean another =
                     !now.getMetadata().getUid().equals(old.getMetadata().getUid());
-            seen[0] = another ? Door.of(now.getStatus().getPodIP()).clustersSeen() : 0;
+            seen[0] = another ? OperatorEndpoint.of(now.getStatus().getPodIP()).clustersSeen() : 0;
             return seen[0] >= clusters;
         });
         Instant again = Instant.now();
-        Quiet.await(bed);
-        Requests made = bed.requests(began, Instant.now());
+        Quiet.await(installation);
+        Requests made = installation.requests(began, Instant.now());
         Requests children = Requested.toChildren(made);
         int others = made.writes().size() - children.size();
         return List.of(

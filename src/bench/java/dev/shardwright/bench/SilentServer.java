@@ -12,20 +12,20 @@ import java.util.concurrent.Executors;
 
 /** Accepts connections, and neither reads nor writes. */
 final class SilentServer implements AutoCloseable {
-    private final ServerSocket door;
+    private final ServerSocket endpoint;
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor();
 
-    private SilentServer(ServerSocket door) {
-        this.door = door;
+    private SilentServer(ServerSocket endpoint) {
+        this.endpoint = endpoint;
     }
 
     static SilentServer at(InetSocketAddress address) {
         try {
-            ServerSocket door = new ServerSocket();
-            door.setReuseAddress(true);
-            door.bind(address);
-            SilentServer server = new SilentServer(door);
+            ServerSocket endpoint = new ServerSocket();
+            endpoint.setReuseAddress(true);
+            endpoint.bind(address);
+            SilentServer server = new SilentServer(endpoint);
             server.thread.execute(server::accept);
             return server;
         } catch (IOException e) {
@@ -34,9 +34,9 @@ final class SilentServer implements AutoCloseable {
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!endpoint.isClosed()) {
             try {
-                open.add(door.accept());
+                open.add(endpoint.accept());
             } catch (IOException closed) {
                 return;
             }
@@ -46,7 +46,7 @@ final class SilentServer implements AutoCloseable {
     /** The address is free afterwards, which it is not before the last call of accept has returned. */
     @Override
     public void close() throws IOException {
-        door.close();
+        endpoint.close();
         thread.close();
         for (Socket socket : open) {
             socket.close();

@@ -5,14 +5,13 @@ import dev.shardwright.bench.SimulatedElasticsearch.Mode;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Space;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Clusters that the operator takes for real ones: their pods exist, and the benchmark says that they run, at addresses where
@@ -21,7 +20,6 @@ import java.util.List;
 final class SimulatedClusters implements AutoCloseable {
     private static final String RANGE = System.getenv("SIMULATED_NODES");
     private static final String ADDRESS = "198.18.0.";
-    private static final int PODS = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Space space;
@@ -29,7 +27,7 @@ final class SimulatedClusters implements AutoCloseable {
 
     SimulatedClusters(Space space) {
         this.space = space;
-        Bed.run("ip", "address", "replace", RANGE, "dev", "lo");
+        Installation.run("ip", "address", "replace", RANGE, "dev", "lo");
     }
 
     int size() {
@@ -62,36 +60,28 @@ final class SimulatedClusters implements AutoCloseable {
         fleet.apply();
         fleet.awaitPods();
         for (int i = size(); i < size; i++) {
-            servers.add(serve(i));
+            add(EsAnswers::new);
         }
         Waiting.until("all green", PATIENCE, () -> green() + " of " + size, () -> green() == size);
     }
 
-    private SimulatedElasticsearch serve(int i) {
-        List<Pod> pods =
-                space
-                        .client()
-                        .pods()
-                        .inNamespace(space.name())
-                        .withLabel(Labels.CLUSTER, name(i))
-                        .list()
-                        .getItems()
-                        .stream()
-                        .sorted(Comparator.comparing(p -> p.getMetadata().getName()))
-                        .toList();
-        if (pods.size() != PODS) {
-            throw new IllegalStateException(name(i) + " has " + pods.size() + " pods");
-        }
+    static String address(int cluster) {
+        return ADDRESS + (cluster + 1);
+    }
+
+    /** Starts the next cluster, whose pods exist. Its answers are created from its name and its pods. */
+    <A extends EsAnswers> A add(BiFunction<String, List<Pod>, A> simulation) {
+        int i = size();
+        List<Pod> pods = space.cluster(name(i)).pods();
         Secret certificate = space.client()
                 .secrets()
                 .inNamespace(space.name())
                 .withName(Names.httpCertificates(name(i)))
                 .require();
-        String address = ADDRESS + (i + 1);
-        SimulatedElasticsearch server =
-                SimulatedElasticsearch.of(address, ServerCertificate.of(certificate), new EsAnswers(name(i), pods));
-        pods.forEach(pod -> PlayedKubelet.runs(space.client(), pod, address));
-        return server;
+        A answers = simulation.apply(name(i), pods);
+        servers.add(SimulatedElasticsearch.of(address(i), ServerCertificate.of(certificate), answers));
+        pods.forEach(pod -> SimulatedKubelet.runs(space.client(), pod, address(i)));
+        return answers;
     }
 
     private long green() {
@@ -115,6 +105,6 @@ final class SimulatedClusters implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(SimulatedElasticsearch::close);
-        Bed.run("ip", "address", "del", RANGE, "dev", "lo");
+        Installation.run("ip", "address", "del", RANGE, "dev", "lo");
     }
 }

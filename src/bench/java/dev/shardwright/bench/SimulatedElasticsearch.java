@@ -58,9 +58,9 @@ final class SimulatedElasticsearch implements AutoCloseable {
                     try (exchange) {
                         EsAnswers.Answer answer = answers.to(
                                 exchange.getRequestMethod(),
-                                exchange.getRequestURI().toString());
+                                exchange.getRequestURI().toString(),
+                                new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                         byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-                        exchange.getRequestBody().readAllBytes();
                         exchange.getResponseHeaders().add("Content-Type", "application/json");
                         exchange.getResponseHeaders().add("X-elastic-product", "Elasticsearch");
                         exchange.sendResponseHeaders(answer.status(), body.length);

@@ -27,18 +27,18 @@ final class StartSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Bed bed = Bed.fresh();
-                Space space = bed.space("start")) {
-            bed.operator().scale(0);
+        try (Installation installation = Installation.fresh();
+                Space space = installation.space("start")) {
+            installation.operator().scale(0);
             List<Start> deployed = new ArrayList<>();
             List<Start> plain = new ArrayList<>();
             double[] memory = new double[2];
             for (int i = 0; i < Size.STARTS.number(); i++) {
                 boolean last = i == Size.STARTS.number() - 1;
-                memory[0] = deployed(bed, new FirstReconcile(space, "deployed-" + i), deployed, last);
-                memory[1] = plain(bed, new FirstReconcile(space, "plain-" + i), plain, last);
+                memory[0] = deployed(installation, new FirstReconcile(space, "deployed-" + i), deployed, last);
+                memory[1] = plain(installation, new FirstReconcile(space, "plain-" + i), plain, last);
             }
-            List<Double> handovers = handovers(bed);
+            List<Double> handovers = handovers(installation);
             return List.of(
                     Line.of("ready", "process start to ready, median", ready(deployed), "s")
                             .detail("runs: " + deployed),
@@ -80,32 +80,32 @@ final class StartSection implements Section {
         return Figures.median(starts.stream().map(Start::reconciled).toList());
     }
 
-    private static double deployed(Bed bed, FirstReconcile first, List<Start> starts, boolean rest) {
+    private static double deployed(Installation installation, FirstReconcile first, List<Start> starts, boolean rest) {
         try (first) {
-            free(bed);
-            bed.operator().scaleWithoutWaiting(1);
-            OperatorProcess process = Moment.when("the process", () -> bed.operator().pods().stream()
+            free(installation);
+            installation.operator().scaleWithoutWaiting(1);
+            OperatorProcess process = Moment.when("the process", () -> installation.operator().pods().stream()
                     .flatMap(p -> OperatorProcess.in(p).stream())
                     .findFirst());
-            starts.add(start(process, Door.of(process.address()), first));
+            starts.add(start(process, OperatorEndpoint.of(process.address()), first));
             double memory = rest ? memory(first, process) : 0;
-            bed.operator().scale(0);
+            installation.operator().scale(0);
             return memory;
         }
     }
 
-    private static double plain(Bed bed, FirstReconcile first, List<Start> starts, boolean rest) {
+    private static double plain(Installation installation, FirstReconcile first, List<Start> starts, boolean rest) {
         try (first) {
-            free(bed);
+            free(installation);
             try (HostOperator operator = HostOperator.start()) {
-                starts.add(start(operator.process(), operator.door(), first));
+                starts.add(start(operator.process(), operator.endpoint(), first));
                 return rest ? memory(first, operator.process()) : 0;
             }
         }
     }
 
-    private static Start start(OperatorProcess process, Door door, FirstReconcile first) {
-        Instant ready = Moment.when("ready", () -> door.ready() ? Optional.of(Instant.now()) : Optional.empty());
+    private static Start start(OperatorProcess process, OperatorEndpoint endpoint, FirstReconcile first) {
+        Instant ready = Moment.when("ready", () -> endpoint.ready() ? Optional.of(Instant.now()) : Optional.empty());
         Instant began = process.started();
         Start start = new Start(Moment.seconds(began, ready), Moment.seconds(began, first.await()));
         Console.say("  ready and first reconcile after " + start);
@@ -120,28 +120,39 @@ final class StartSection implements Section {
     }
 
     /** What an earlier operator left is not what a start waits for. */
-    private static void free(Bed bed) {
-        bed.client().leases().inNamespace(Operator.NAMESPACE).withName(LEASE).delete();
+    private static void free(Installation installation) {
+        installation
+                .client()
+                .leases()
+                .inNamespace(Operator.NAMESPACE)
+                .withName(LEASE)
+                .delete();
     }
 
-    private static List<Double> handovers(Bed bed) {
-        bed.operator().scale(2);
+    private static List<Double> handovers(Installation installation) {
+        installation.operator().scale(2);
         List<Double> seconds = new ArrayList<>();
         for (int i = 0; i < Size.HANDOVERS.number(); i++) {
-            String leader = Moment.when("a leader", () -> leader(bed));
+            String leader = Moment.when("a leader", () -> leader(installation));
             Instant stopped = Instant.now();
-            bed.client().pods().inNamespace(Operator.NAMESPACE).withName(leader).delete();
-            Moment.when("another leader", () -> leader(bed).filter(l -> !l.equals(leader)));
+            installation
+                    .client()
+                    .pods()
+                    .inNamespace(Operator.NAMESPACE)
+                    .withName(leader)
+                    .delete();
+            Moment.when("another leader", () -> leader(installation).filter(l -> !l.equals(leader)));
             seconds.add(Moment.seconds(stopped, Instant.now()));
             Console.say("  another leads after %.2f s".formatted(seconds.getLast()));
-            bed.operator().awaitReady();
+            installation.operator().awaitReady();
         }
         return seconds;
     }
 
     /** The pod that holds the lease. */
-    private static Optional<String> leader(Bed bed) {
-        Lease lease = bed.client()
+    private static Optional<String> leader(Installation installation) {
+        Lease lease = installation
+                .client()
                 .leases()
                 .inNamespace(Operator.NAMESPACE)
                 .withName(LEASE)

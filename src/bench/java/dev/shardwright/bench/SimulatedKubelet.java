@@ -12,13 +12,20 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** Says of a pod what a kubelet would. */
-final class PlayedKubelet {
-    private static final String REPORT = "{\"data\":\"empty\",\"offer\":\"taken\"}";
-
-    private PlayedKubelet() {}
+final class SimulatedKubelet {
+    private SimulatedKubelet() {}
 
     /** It runs and is ready, at that address, and its first container found an empty volume. */
     static void runs(KubernetesClient client, Pod pod, String address) {
+        report(client, pod, address, "{\"data\":\"empty\",\"offer\":\"taken\"}");
+    }
+
+    /** The same after a restart: the volume has data. */
+    static void runsAgain(KubernetesClient client, Pod pod, String address) {
+        report(client, pod, address, "{\"data\":\"present\",\"offer\":\"none\"}");
+    }
+
+    private static void report(KubernetesClient client, Pod pod, String address, String volume) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         Pod running = new PodBuilder(pod)
                 .withNewStatus()
@@ -28,7 +35,7 @@ final class PlayedKubelet {
                 .withStartTime(now)
                 .addToConditions(
                         is("PodScheduled", now), is("Initialized", now), is("ContainersReady", now), is("Ready", now))
-                .addToInitContainerStatuses(prepared(now))
+                .addToInitContainerStatuses(prepared(now, volume))
                 .addToContainerStatuses(running(now))
                 .endStatus()
                 .build();
@@ -44,7 +51,7 @@ final class PlayedKubelet {
                 .build();
     }
 
-    private static ContainerStatus prepared(String now) {
+    private static ContainerStatus prepared(String now, String volume) {
         return new ContainerStatusBuilder()
                 .withName(Names.PREPARE_CONTAINER)
                 .withImage("played")
@@ -55,7 +62,7 @@ final class PlayedKubelet {
                 .withNewTerminated()
                 .withExitCode(0)
                 .withReason("Completed")
-                .withMessage(REPORT)
+                .withMessage(volume)
                 .withStartedAt(now)
                 .withFinishedAt(now)
                 .endTerminated()

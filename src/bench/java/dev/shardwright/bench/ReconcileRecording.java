@@ -16,7 +16,7 @@ import jdk.jfr.consumer.EventStream;
 import jdk.jfr.consumer.RecordedEvent;
 
 /** Every pass of the operator in its pod, as its flight recorder tells: when it was, and how long. */
-final class PassStream implements AutoCloseable {
+final class ReconcileRecording implements AutoCloseable {
     private static final String EVENT = "dev.shardwright.Reconcile";
     private static final String VARIABLE = "JAVA_TOOL_OPTIONS";
     private static final String REPOSITORY = "/tmp/passes";
@@ -26,27 +26,27 @@ final class PassStream implements AutoCloseable {
     /** What is recorded is written once a second. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final Bed bed;
+    private final Installation installation;
     private final Queue<Pass> passes = new ConcurrentLinkedQueue<>();
     private EventStream stream;
 
-    private PassStream(Bed bed) {
-        this.bed = bed;
+    private ReconcileRecording(Installation installation) {
+        this.installation = installation;
     }
 
     private record Pass(String cluster, Instant ended, double milliseconds) {}
 
     /** Starts the operator anew with a recording of nothing but passes, and follows it. */
-    static PassStream of(Bed bed) {
-        bed.operator().with(VARIABLE, OPTIONS);
-        PassStream followed = new PassStream(bed);
+    static ReconcileRecording of(Installation installation) {
+        installation.operator().with(VARIABLE, OPTIONS);
+        ReconcileRecording followed = new ReconcileRecording(installation);
         followed.follow();
         return followed;
     }
 
     private void follow() {
         try {
-            stream = EventStream.openRepository(folder(bed.process().file(REPOSITORY)));
+            stream = EventStream.openRepository(folder(installation.process().file(REPOSITORY)));
             stream.setReuse(false);
             stream.onEvent(EVENT, event -> passes.add(pass(event)));
             stream.startAsync();
@@ -81,6 +81,6 @@ final class PassStream implements AutoCloseable {
     @Override
     public void close() {
         stream.close();
-        bed.operator().with(VARIABLE, null);
+        installation.operator().with(VARIABLE, null);
     }
 }

@@ -15,23 +15,23 @@ import java.time.Instant;
 import java.util.List;
 
 /** A Kubernetes with the operator, deployed as users deploy it. */
-final class Bed implements AutoCloseable {
+final class Installation implements AutoCloseable {
     private final World world = new World();
     private final Spaces spaces = world.spaces();
 
-    private Bed() {}
+    private Installation() {}
 
     /** A new one: nothing of earlier sections is left. */
-    static Bed fresh() {
+    static Installation fresh() {
         run("dev/bench", "fresh");
-        Bed bed = new Bed();
-        if (!bed.audit().available()) {
-            bed.close();
+        Installation installation = new Installation();
+        if (!installation.audit().available()) {
+            installation.close();
             throw new IllegalStateException(
                     "the API server's audit log cannot be read: nothing can count the requests");
         }
-        bed.operator().awaitReady();
-        return bed;
+        installation.operator().awaitReady();
+        return installation;
     }
 
     KubernetesClient client() {
@@ -59,8 +59,8 @@ final class Bed implements AutoCloseable {
         return OperatorProcess.in(operatorPod()).orElseThrow();
     }
 
-    Door door() {
-        return Door.of(operatorPod().getStatus().getPodIP());
+    OperatorEndpoint endpoint() {
+        return OperatorEndpoint.of(operatorPod().getStatus().getPodIP());
     }
 
     /** What the operator has asked the API server in that time. */

@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
 /** The operator's own HTTP port: health and metrics. */
-record Door(String host, int port) {
+record OperatorEndpoint(String host, int port) {
     private static final int PORT = 8080;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final HttpClient HTTP =
@@ -21,8 +21,8 @@ record Door(String host, int port) {
             "^operator_sdk_reconciliations_success_total\\{.*kind=\"ElasticCluster\".*} (\\S+)$", Pattern.MULTILINE);
 
     /** That of a pod; pods can be reached from this host. */
-    static Door of(String address) {
-        return new Door(address, PORT);
+    static OperatorEndpoint of(String address) {
+        return new OperatorEndpoint(address, PORT);
     }
 
     boolean ready() {

@@ -1,0 +1,219 @@
+package dev.shardwright.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.elasticsearch.ClusterSettings;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The answers of a cluster with 50,000 shard copies. Nodes start, shards move and snapshots end immediately, so all time
+ * that is measured is needed to send, read and evaluate the answers.
+ */
+final class LargeCluster extends EsAnswers {
+    static final int INDICES = 5_000;
+    static final int DOCUMENTS_PER_INDEX = 1_000;
+    private static final int PRIMARIES = 5;
+    private static final String DRAIN = ClusterSettings.PREFIX + ClusterSettings.DRAIN_KEY;
+    private static final Answer DONE =
+            ok("{\"acknowledged\":true,\"accepted\":true,\"persistent\":{},\"transient\":{}}");
+    private static final String ALL_SHARDS = "\"_shards\":{\"total\":5,\"successful\":5,\"failed\":0}";
+
+    private final Map<String, String> shutdowns = new TreeMap<>();
+    private final Set<String> drained = new TreeSet<>();
+    private String drainSetting;
+    private JsonNode repository;
+    private JsonNode snapshot;
+
+    LargeCluster(String cluster, List<Pod> pods) {
+        super(cluster, pods);
+    }
+
+    /** The pods that run now. A node that was not drained stays in the cluster until its next pod runs. */
+    synchronized void running(List<Pod> pods) {
+        members.keySet().removeAll(drained);
+        pods.forEach(pod -> members.put(pod.getMetadata().getName(), pod));
+    }
+
+    synchronized Set<String> drained() {
+        return Set.copyOf(drained);
+    }
+
+    @Override
+    synchronized Answer to(String method, String uri, String body) {
+        String path = uri.replaceFirst("\\?.*", "");
+        String[] parts = path.split("/", -1);
+        JsonNode json = body.isEmpty() ? null : Serialization.unmarshal(body, JsonNode.class);
+        if (parts[1].equals("_snapshot")) {
+            return snapshots(parts, json);
+        }
+        if (parts[1].startsWith("metrics-")) {
+            return counts(parts[1]);
+        }
+        if (path.matches("/_nodes/.+/shutdown")) {
+            shutdowns.compute(
+                    parts[2],
+                    (id, old) -> json == null
+                            ? null
+                            : "{\"node_id\":\"%s\",\"type\":\"RESTART\",\"reason\":%s}"
+                                    .formatted(id, json.get("reason")));
+            return DONE;
+        }
+        if (path.startsWith("/_cluster/state/metadata")) {
+            return ok("{\"metadata\":{\"cluster_uuid\":\"" + uuid() + "\""
+                    + (uri.contains("metadata.indices") ? ",\"indices\":" + byIndex(LargeCluster::metadata) : "")
+                    + "}}");
+        }
+        return switch (path) {
+            case "/" ->
+                ok("{\"cluster_name\":\"large\",\"cluster_uuid\":\"%s\",\"version\":{\"number\":\"%s\"}}"
+                        .formatted(uuid(), VERSION));
+            case "/_cluster/settings" ->
+                json == null
+                        ? settings()
+                        : drain(json.path("persistent").path(DRAIN).textValue());
+            case "/_nodes/shutdown" -> ok("{\"nodes\":[" + String.join(",", shutdowns.values()) + "]}");
+            case "/_all/_settings" -> ok(byIndex(LargeCluster::metadata));
+            case "/_alias" -> ok(byIndex(i -> "{\"aliases\":{}}"));
+            case "/_cat/shards" -> ok(sizes());
+            default -> super.to(method, uri, body);
+        };
+    }
+
+    private Answer drain(String nodes) {
+        drainSetting = nodes;
+        if (nodes != null) {
+            drained.addAll(List.of(nodes.split(",", -1)));
+        }
+        return DONE;
+    }
+
+    private Answer settings() {
+        return ok("""
+                {"persistent": {%s}, "transient": {}, "defaults": {"cluster.max_shards_per_node": "3000",
+                 "cluster.routing.allocation.enable": "all", "cluster.routing.allocation.disk.watermark.low": "85%%",
+                 "cluster.routing.allocation.disk.watermark.high": "90%%"}}
+                """.formatted(drainSetting == null ? "" : "\"" + DRAIN + "\":\"" + drainSetting + "\""));
+    }
+
+    private static String metadata(int index) {
+        return """
+                {"state":"open","aliases":[],"settings":{"index.uuid":"%s","index.number_of_shards":"%d",
+                "index.number_of_replicas":"1","index.version.created":"9060000","index.creation_date":"1000",
+                "index.routing.allocation.total_shards_per_node":"2"}}""".formatted(indexUuid(index(index)), PRIMARIES);
+    }
+
+    @Override
+    String routingTable() {
+        List<String> nodes = dataNodes();
+        return byIndex(i -> "{\"shards\":{"
+                + joined(
+                        PRIMARIES,
+                        shard -> "\"" + shard + "\":["
+                                + joined(
+                                        2,
+                                        copy -> "{\"state\":\"STARTED\",\"primary\":" + (copy == 0) + ",\"node\":\""
+                                                + id(node(nodes, i, shard, copy))
+                                                + "\",\"relocating_node\":null,\"shard\":" + shard + ",\"index\":\""
+                                                + index(i)
+                                                + "\",\"allocation_id\":{\"id\":\"J3KlM0TmQ5uXw1dZb0aBcD\"},"
+                                                + "\"relocation_failure_info\":{\"failed_attempts\":0}}")
+                                + "]")
+                + "}}");
+    }
+
+    private String sizes() {
+        List<String> nodes = dataNodes();
+        return "["
+                + joined(
+                        INDICES,
+                        i -> joined(
+                                PRIMARIES,
+                                shard -> joined(
+                                        2,
+                                        copy -> "{\"index\":\"" + index(i) + "\",\"shard\":\"" + shard
+                                                + "\",\"prirep\":\"" + (copy == 0 ? "p" : "r")
+                                                + "\",\"state\":\"STARTED\",\"node\":\"" + node(nodes, i, shard, copy)
+                                                + "\",\"store\":\"40000\"}")))
+                + "]";
+    }
+
+    private List<String> dataNodes() {
+        return members.keySet().stream()
+                .filter(name -> !isMaster(members.get(name)) && !drained.contains(name))
+                .toList();
+    }
+
+    private static String node(List<String> nodes, int index, int shard, int copy) {
+        return nodes.get((index + 2 * shard + copy) % nodes.size());
+    }
+
+    /** One answer for the refresh, the count and the statistics of an index. */
+    private static Answer counts(String index) {
+        return ok("{%s,\"count\":%d,\"indices\":{\"%s\":{\"uuid\":\"%s\",\"shards\":{%s}}}}"
+                .formatted(
+                        ALL_SHARDS,
+                        DOCUMENTS_PER_INDEX,
+                        index,
+                        indexUuid(index),
+                        joined(
+                                PRIMARIES,
+                                shard -> "\"" + shard
+                                        + "\":[{\"routing\":{\"primary\":true},\"seq_no\":{\"max_seq_no\":199}}]")));
+    }
+
+    private Answer snapshots(String[] path, JsonNode body) {
+        if (path.length == 3) {
+            if (body != null) {
+                repository = body;
+                return DONE;
+            }
+            return repository == null
+                    ? error(404, "repository_missing_exception", path[2])
+                    : ok("{\"" + path[2] + "\":" + repository + "}");
+        }
+        if (path[3].equals("_verify")) {
+            return ok(nodes("\"verified\":true"));
+        }
+        if (body != null) {
+            snapshot = body;
+            return DONE;
+        }
+        if (snapshot == null) {
+            return path[3].equals("_all")
+                    ? ok("{\"snapshots\":[]}")
+                    : error(404, "snapshot_missing_exception", path[3]);
+        }
+        return ok("""
+                {"snapshots": [{"snapshot": "%s", "uuid": "u", "state": "SUCCESS", "indices": %s, "metadata": %s,
+                 "start_time_in_millis": 1000, "end_time_in_millis": 2000, "failures": [],
+                 "shards": {"total": %4$d, "successful": %4$d, "failed": 0}}]}
+                """.formatted(path[3], snapshot.get("indices"), snapshot.get("metadata"), INDICES * PRIMARIES));
+    }
+
+    private static String index(int number) {
+        return "metrics-kubernetes.container-production.eu-west-1-2026.11.22-" + (100_000 + number);
+    }
+
+    /** Like real UUIDs, these can hardly be compressed. */
+    private static String indexUuid(String index) {
+        return UUID.nameUUIDFromBytes(index.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private static String byIndex(IntFunction<String> json) {
+        return "{" + joined(INDICES, i -> "\"" + index(i) + "\":" + json.apply(i)) + "}";
+    }
+
+    private static String joined(int count, IntFunction<String> json) {
+        return IntStream.range(0, count).mapToObj(json).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,109 @@
+package dev.shardwright.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Pods;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Restarts all nodes of a {@link LargeCluster}, drains one of them, and takes a snapshot. */
+final class ShardsSection implements Section {
+    private static final int DATA_NODES = 20;
+    private static final int NODES = DATA_NODES + 3;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private final List<Line> lines = new ArrayList<>();
+    private Cluster cluster;
+    private LargeCluster elasticsearch;
+
+    @Override
+    public String name() {
+        return "shards";
+    }
+
+    @Override
+    public String title() {
+        return "1 cluster with 50,000 shard copies of 5,000 indices on 20 data nodes (Elasticsearch simulated)";
+    }
+
+    @Override
+    public List<Line> measure() {
+        try (Installation installation = Installation.fresh();
+                Space space = installation.space("shards");
+                SimulatedClusters clusters = new SimulatedClusters(space)) {
+            OperatorProcess operator = installation.process();
+            ClusterManifest first = Fleet.unscheduled(space, 1)
+                    .manifests()
+                    .getFirst()
+                    .put("/config", "{path.repo: [/snapshots]}")
+                    .putInPool("data", "replicas", "" + DATA_NODES);
+            cluster = space.apply(first);
+            Waiting.until(
+                    "all pods", TIMEOUT, cluster::progress, () -> cluster.pods().size() == NODES);
+            elasticsearch = clusters.add(LargeCluster::new);
+            cluster.awaitSettled(TIMEOUT);
+
+            List<String> before = cluster.pods().stream().map(Pods::uid).toList();
+            ClusterManifest restarted = first.put("/update", "{restartTrigger: again}");
+            timed(operator, "restart", "restart of all " + NODES + " nodes", () -> change(restarted));
+            assertThat(cluster.pods()).map(Pods::uid).hasSize(NODES).doesNotContainAnyElementsOf(before);
+
+            ClusterManifest smaller = restarted.putInPool("data", "replicas", "" + (DATA_NODES - 1));
+            timed(operator, "drain", "drain and removal of one node", () -> change(smaller));
+            assertThat(elasticsearch.drained()).hasSize(1);
+            assertThat(cluster.pods())
+                    .map(Pods::name)
+                    .hasSize(NODES - 1)
+                    .doesNotContainAnyElementsOf(elasticsearch.drained());
+
+            snapshot(operator, new Resources(space));
+            lines.add(Line.of("memory-peak", "resident memory, peak", operator.memoryPeak(), "MB"));
+            return List.copyOf(lines);
+        }
+    }
+
+    private void snapshot(OperatorProcess operator, Resources resources) {
+        resources.apply(
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: " + cluster.name() + "}\nfs: {location: /snapshots}\n");
+        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", TIMEOUT);
+        timed(operator, "snapshot", "snapshot, each index counted before and after", () -> resources
+                .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
+                .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));
+        assertThat(resources.get(Snapshot.class, "all").getStatus().documents())
+                .isEqualTo((long) LargeCluster.INDICES * LargeCluster.DOCUMENTS_PER_INDEX);
+    }
+
+    /** Applies the spec, and starts new pods until the cluster has it. */
+    private void change(ClusterManifest manifest) {
+        cluster.space().apply(manifest);
+        Waiting.until("the change", TIMEOUT, cluster::progress, () -> {
+            List<Pod> pods = cluster.pods();
+            elasticsearch.running(pods);
+            pods.stream()
+                    .filter(pod -> pod.getStatus().getPodIP() == null)
+                    .forEach(pod ->
+                            SimulatedKubelet.runsAgain(cluster.space().client(), pod, SimulatedClusters.address(0)));
+            return cluster.isSettled();
+        });
+    }
+
+    private void timed(OperatorProcess operator, String id, String what, Runnable task) {
+        double cpu = operator.cpu();
+        Instant began = Instant.now();
+        task.run();
+        lines.add(Line.of(id, what, Moment.seconds(began, Instant.now()), "s"));
+        lines.add(Line.of(id + "-cpu", "CPU for it", operator.cpu() - cpu, "s"));
+    }
+}
