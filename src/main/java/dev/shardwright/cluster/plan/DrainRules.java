@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Whether a drain can finish, checked before it starts. If information is missing, it does not start. */
 final class DrainRules {
@@ -90,19 +89,13 @@ final class DrainRules {
     /** Elasticsearch can limit the number of shards per node, for one index or for all. */
     private static Optional<String> shardLimitExceeded(IndexInfo index, int nodes, PlanContext s) {
         return limit(Optional.ofNullable(index.allocation().get(PER_NODE)))
-                .filter(limit ->
-                        assigned(s).filter(c -> c.index().equals(index.name())).count() > limit * nodes)
+                .filter(limit -> s.shards().assigned(index.name()) > limit * nodes)
                 .map(limit -> "index.routing.allocation." + PER_NODE + " of index " + index.name())
                 .or(() -> limit(s.details().settings().value(PER_NODE))
-                        .filter(limit -> assigned(s).count() > limit * nodes)
+                        .filter(limit -> s.shards().assigned() > limit * nodes)
                         .map(limit -> ClusterSettings.PREFIX + PER_NODE))
                 .map(setting -> setting + " is too low for the shards on the " + nodes + " remaining nodes: raise it or"
                         + " keep more nodes");
-    }
-
-    /** All copies on nodes. The rule counts them only if there is a limit, because it runs for each copy to move. */
-    private static Stream<ShardCopy> assigned(PlanContext s) {
-        return s.shards().all().stream().filter(c -> c.node().isPresent());
     }
 
     /** Only a positive number is a limit. */

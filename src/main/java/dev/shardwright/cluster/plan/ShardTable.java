@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.shardwright.elasticsearch.ShardCopy;
@@ -15,6 +16,8 @@ final class ShardTable {
     private final Map<String, List<ShardCopy>> byNode = new HashMap<>();
     private final Map<ShardId, List<ShardCopy>> byShard;
     private final List<ShardCopy> lostPrimaries;
+    private final Map<String, Long> assignedByIndex;
+    private final long assigned;
 
     private record ShardId(String index, int shard) {
         static ShardId of(ShardCopy copy) {
@@ -27,6 +30,10 @@ final class ShardTable {
         this.byShard = all.stream().collect(groupingBy(ShardId::of));
         this.lostPrimaries =
                 all.stream().filter(c -> c.primary() && !c.isActive()).toList();
+        this.assignedByIndex =
+                all.stream().filter(c -> c.node().isPresent()).collect(groupingBy(ShardCopy::index, counting()));
+        this.assigned =
+                assignedByIndex.values().stream().mapToLong(Long::longValue).sum();
         for (ShardCopy copy : all) {
             copy.node().ifPresent(node -> add(node, copy));
             copy.relocatingTo().ifPresent(node -> add(node, copy));
@@ -44,6 +51,16 @@ final class ShardTable {
     /** Primary shards that are not started on any node: their shards have no started copy. */
     List<ShardCopy> lostPrimaries() {
         return lostPrimaries;
+    }
+
+    /** The number of copies that are on nodes. */
+    long assigned() {
+        return assigned;
+    }
+
+    /** The same for one index. */
+    long assigned(String index) {
+        return assignedByIndex.getOrDefault(index, 0L);
     }
 
     /** Copies on a node, or moving to it. */
