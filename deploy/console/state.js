@@ -51,7 +51,7 @@ export function state(resource) {
     if (changing?.reason === 'Paused') return because('idle', changing);
     if (PASSING.has(ready.reason)) return because('busy', ready);
     if (ready.status !== 'True') return because(isBeingChecked(resource, ready) ? 'busy' : 'bad', ready);
-    const risk = problems(resource).find(({type}) => type === 'CapacityAtRisk' || type === 'CredentialsSound');
+    const risk = problems(resource).find(({type}) => type === 'CapacityAtRisk' || type === 'CredentialsValid');
     if (risk) return because('warn', risk);
     if (changing?.status === 'True') return because('busy', changing, 'Changing');
     return because('good', ready, 'Ready');

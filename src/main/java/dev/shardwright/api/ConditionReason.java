@@ -2,7 +2,7 @@ package dev.shardwright.api;
 
 import static dev.shardwright.api.ConditionType.Bootstrapped;
 import static dev.shardwright.api.ConditionType.CapacityAtRisk;
-import static dev.shardwright.api.ConditionType.CredentialsSound;
+import static dev.shardwright.api.ConditionType.CredentialsValid;
 import static dev.shardwright.api.ConditionType.Overridden;
 import static dev.shardwright.api.ConditionType.Ready;
 import static dev.shardwright.api.ConditionType.Reconciling;
@@ -221,29 +221,29 @@ public enum ConditionReason implements Reason {
     Adopted(Bootstrapped, "True", "the cluster was adopted from kept volumes", "no action needed"),
 
     AuthorityLost(
-            CredentialsSound,
+            CredentialsValid,
             "False",
             "the Secret `<cluster>-ca` is missing or damaged: no certificate can be renewed",
             "restore it from your backup. The cluster works until the [certificates](users-and-certificates.md#the-clusters-authorities)"
                     + " expire"),
     AuthorityExpired(
-            CredentialsSound,
+            CredentialsValid,
             "False",
             "a certificate authority in `<cluster>-ca` has expired: no certificate can be renewed",
             "delete the Secrets that the message names: the operator creates new ones"),
     HttpCertificateMissing(
-            CredentialsSound,
+            CredentialsValid,
             "False",
             "the Secret of your HTTP certificate is missing or lacks a key. Nodes keep using the last copy",
             "create or correct it"),
     HttpCertificateBroken(
-            CredentialsSound,
+            CredentialsValid,
             "False",
             "your HTTP certificate is not valid. Nodes keep using the earlier one",
             "correct the Secret: the message says what is wrong"),
-    HttpCertificateExpired(CredentialsSound, "False", "your HTTP certificate has expired", "renew it"),
+    HttpCertificateExpired(CredentialsValid, "False", "your HTTP certificate has expired", "renew it"),
     SecureSettingsMissing(
-            CredentialsSound,
+            CredentialsValid,
             "False",
             "a Secret of `secureSettings` is missing or empty. Nodes keep its settings",
             "create it again, or remove the entry"),

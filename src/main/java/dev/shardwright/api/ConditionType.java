@@ -11,7 +11,7 @@ public enum ConditionType {
     /** There is a problem that waiting does not solve: a user must do something. */
     Stalled,
     /** Certificates and secure settings can be kept up to date. The condition exists only while they cannot. */
-    CredentialsSound,
+    CredentialsValid,
     /** The disks will soon be too small. The condition exists only while this is so. */
     CapacityAtRisk,
     /** Rules are ignored. The condition exists only while they are. */

@@ -224,7 +224,7 @@ class E03CredentialsTest extends OperatorTest {
                         .getItems())
                 .hasSize(6)
                 .allSatisfy(r ->
-                        assertThat(ready(r.getMetadata().getName()).getReason()).isNotEqualTo("Asking")));
+                        assertThat(ready(r.getMetadata().getName()).getReason()).isNotEqualTo("ReadingRegistration")));
         assertThat(client.resources(SnapshotRepository.class)
                         .inNamespace(namespace)
                         .list()

@@ -207,8 +207,8 @@ public enum SnapshotReason implements Reason {
             Repository, "Unknown", "the answer of the cluster is not complete or not valid", "see the message"),
     NotVerifiedByAllNodes(
             Repository, "Unknown", "some nodes have not verified the repository yet", "the operator tries again"),
-    Asking(Repository, "Unknown", "the operator reads the registration from the cluster"),
-    Looking(Repository, "Unknown", "the operator checks who has written to the storage location"),
+    ReadingRegistration(Repository, "Unknown", "the operator reads the registration from the cluster"),
+    CheckingLocation(Repository, "Unknown", "the operator checks who has written to the storage location"),
     Registering(
             row(Repository, "Unknown", "the operator registers the repository"),
             row(Migration, "Unknown", "registering the repository on both clusters")),

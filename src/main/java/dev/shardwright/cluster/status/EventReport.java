@@ -75,7 +75,7 @@ public final class EventReport {
             case Stalled ->
                 condition.getStatus().equals("True")
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent();
-            case Bootstrapped, CredentialsSound, CapacityAtRisk, Overridden -> true;
+            case Bootstrapped, CredentialsValid, CapacityAtRisk, Overridden -> true;
             case Upgradeable -> !condition.getStatus().equals("Unknown");
             case Reconciling -> false;
         };
@@ -86,7 +86,7 @@ public final class EventReport {
         boolean bad =
                 switch (ConditionType.valueOf(condition.getType())) {
                     case Stalled, CapacityAtRisk, Overridden -> isTrue;
-                    case Ready, CredentialsSound, Reconciling, Upgradeable -> !isTrue;
+                    case Ready, CredentialsValid, Reconciling, Upgradeable -> !isTrue;
                     case Bootstrapped -> false;
                 };
         return bad ? EventWriter.Type.Warning : EventWriter.Type.Normal;

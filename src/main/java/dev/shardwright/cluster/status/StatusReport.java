@@ -95,7 +95,7 @@ public final class StatusReport {
         if (!warnings.isEmpty()) {
             conditions.add(ClusterConditions.of(
                     report,
-                    ConditionType.CredentialsSound,
+                    ConditionType.CredentialsValid,
                     warnings.getFirst().reason(),
                     warnings.stream().map(Problem::message).collect(joining("; "))));
         }

@@ -23,8 +23,11 @@ import java.util.Set;
  */
 record RepositoryReport(SnapshotRepository resource, Registration wanted, int members, Instant now) {
     static final String READY = "Ready";
-    private static final Set<SnapshotReason> STEPS =
-            Set.of(SnapshotReason.Asking, SnapshotReason.Looking, SnapshotReason.Registering, SnapshotReason.Verifying);
+    private static final Set<SnapshotReason> STEPS = Set.of(
+            SnapshotReason.ReadingRegistration,
+            SnapshotReason.CheckingLocation,
+            SnapshotReason.Registering,
+            SnapshotReason.Verifying);
     /** While the repository is verified again, the earlier result is valid for this time. */
     private static final Duration WHILE_VERIFYING = RepositoryWorkflow.LASTS.plusMinutes(2);
 

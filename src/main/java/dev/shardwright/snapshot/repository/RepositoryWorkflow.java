@@ -125,7 +125,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     /** Registers the repository if the cluster has no registration that it can use. Returns whether it was necessary. */
     private boolean register() {
         run.write(report().inProgress(
-                        SnapshotReason.Asking, "reading the registration of the repository from the cluster"));
+                        SnapshotReason.ReadingRegistration,
+                        "reading the registration of the repository from the cluster"));
         Optional<RepositoryInfo> found = registration();
         if (isUsable(found)) {
             return false;
@@ -153,7 +154,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         send(
                 wanted.readOnly(),
                 report().inProgress(
-                                SnapshotReason.Looking, "checking which cluster has written to this storage location"));
+                                SnapshotReason.CheckingLocation,
+                                "checking which cluster has written to this storage location"));
         List<SnapshotInfo> newest = require(api -> api.newestSnapshots(wanted.name(), NEWEST));
         RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get()).ifPresent(message -> {
             retry = LASTS;

@@ -54,7 +54,7 @@ class RepositoryWorkflowTest {
     void repositoryIsRegisteredThenVerified() {
         ready();
         assertThat(world.written.stream().map(s -> s.conditions().getFirst().getReason()))
-                .containsExactly("Asking", "Looking", "Registering", "Verifying", "Verified");
+                .containsExactly("ReadingRegistration", "CheckingLocation", "Registering", "Verifying", "Verified");
         assertThat(world.changes())
                 .as("first read-only, to find out who has written there")
                 .containsExactly("putReadOnly", "putRepository");
