@@ -15,6 +15,7 @@ import dev.shardwright.elasticsearch.ElasticsearchStep.ForgetShutdown;
 import dev.shardwright.elasticsearch.Problem;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.simulation.VirtualClock;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,11 +36,11 @@ class ElasticsearchChangesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final List<ElasticsearchStep> DRAIN = List.of(new Drain(Set.of("d-0")));
 
-    private final ManualTime time = new ManualTime();
+    private final VirtualClock time = new VirtualClock();
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
     private final List<ResourceID> news = new ArrayList<>();
     private final ElasticsearchMonitor monitor = new ElasticsearchMonitor(
-            time, target -> fake, news::add, new PollScheduler(time.scheduler(), Runnable::run, () -> 0));
+            time, target -> fake, news::add, new PollScheduler(new VirtualScheduler(time), Runnable::run, () -> 0));
 
     @AfterEach
     void close() {
@@ -51,12 +52,12 @@ class ElasticsearchChangesTest {
         settle(Interest.ACTIVE);
         assertThat(details()).isEmpty();
         watch(Interest.CHANGING);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.names())
                 .containsExactly("health", "settings", "state", "indices", "disks", "sizes", "shutdowns");
         assertThat(details()).isPresent();
         watch(Interest.ACTIVE);
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(details()).isEmpty();
     }
 
@@ -97,10 +98,10 @@ class ElasticsearchChangesTest {
     void sizesAreNoNewsAndShardsThatMovedAre() {
         settle(Interest.CHANGING);
         fake.shardSize = Optional.of(78L);
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(news).isEmpty();
         fake.shardsOn = Set.of("d-1");
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(news).hasSize(1);
     }
 
@@ -109,10 +110,10 @@ class ElasticsearchChangesTest {
     void withoutAnyOnePartThereAreNoFacts(String part) {
         settle(Interest.CHANGING);
         fake.failures.put(part, Problem.TIMED_OUT);
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(facts().fresh(time.instant(), Duration.ofMinutes(1))).isEmpty();
         fake.failures.clear();
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(details()).isPresent();
         assertThat(facts().trouble()).isEmpty();
     }
@@ -122,7 +123,7 @@ class ElasticsearchChangesTest {
         settle(Interest.CHANGING);
         request(DRAIN);
         assertThat(fake.names()).as("the caller does not wait").isEmpty();
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.names()).startsWith("drain", "health", "settings", "state");
         assertThat(details().orElseThrow().settings().draining()).containsExactly("d-0");
     }
@@ -134,10 +135,10 @@ class ElasticsearchChangesTest {
         assertThat(details()).isEmpty();
         assertThat(facts().known()).as("the rest stays").isPresent();
         fake.failures.put("disks", Problem.BUSY);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(details()).as("the poll after the steps failed").isEmpty();
         fake.failures.clear();
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(details()).isPresent();
     }
 
@@ -153,7 +154,7 @@ class ElasticsearchChangesTest {
                 unknown.add(details().isEmpty());
             }
         });
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(unknown).as("when the steps were taken").containsExactly(true);
         assertThat(fake.names()).containsSubsequence("state", "shutdowns", "drain", "state", "shutdowns");
         assertThat(details().orElseThrow().settings().draining()).containsExactly("d-0");
@@ -163,9 +164,9 @@ class ElasticsearchChangesTest {
     void factsThatMeanTheSameAreNewsAfterSteps() {
         settle(Interest.CHANGING);
         request(List.of(new ForgetShutdown("id")));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(news).hasSize(1);
-        time.pass(SECOND.multipliedBy(5));
+        time.advance(SECOND.multipliedBy(5));
         assertThat(news).hasSize(1);
     }
 
@@ -173,13 +174,13 @@ class ElasticsearchChangesTest {
     void theWaitForFactsEndsWithAGoodPollOnly() {
         settle(Interest.ACTIVE);
         fake.failures.put("view", Problem.BUSY);
-        time.pass(SECOND);
+        time.advance(SECOND);
         news.clear();
         request(List.of(new ForgetShutdown("id")));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(news).as("as broken as before").isEmpty();
         fake.failures.clear();
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(news).hasSize(1);
     }
 
@@ -190,14 +191,14 @@ class ElasticsearchChangesTest {
         VotingExclusion theirs = new VotingExclusion("id-x", "x");
         fake.exclusions = List.of(ours, theirs);
         request(List.of(new ClearVotingExclusions(Set.of(ours), List.of())));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.count("clear")).isZero();
         assertThat(facts().stepTrouble().orElseThrow().message())
                 .isEqualTo(
                         "Clearing voting exclusions failed: another client has just excluded x from voting. This exclusion is kept.");
 
         request(List.of(new ClearVotingExclusions(Set.of(ours, theirs), List.of("x"))));
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(fake.names()).containsSubsequence("clear", "exclude");
         assertThat(facts().stepTrouble()).isEmpty();
     }
@@ -207,7 +208,7 @@ class ElasticsearchChangesTest {
         settle(Interest.CHANGING);
         fake.failures.put("view", Problem.TIMED_OUT);
         request(List.of(new ClearVotingExclusions(Set.of(), List.of())));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.count("clear")).isZero();
     }
 
@@ -216,18 +217,18 @@ class ElasticsearchChangesTest {
         settle(Interest.CHANGING);
         fake.failures.put("exclude", Problem.FORBIDDEN);
         request(List.of(new ExcludeFromVoting("m-0"), new Drain(Set.of())));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.count("drain")).isZero();
         StepTrouble trouble = facts().stepTrouble().orElseThrow();
         assertThat(trouble.message()).isEqualTo("Excluding from voting: m-0 failed: exclude was refused.");
         assertThat(trouble.at()).isEqualTo(time.instant());
         assertThat(details()).as("the facts are read all the same").isPresent();
-        time.pass(SECOND.multipliedBy(10));
+        time.advance(SECOND.multipliedBy(10));
         assertThat(facts().stepTrouble()).contains(trouble);
 
         fake.failures.clear();
         request(DRAIN);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(facts().stepTrouble()).isEmpty();
     }
 
@@ -238,7 +239,7 @@ class ElasticsearchChangesTest {
         request(DRAIN);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
-            time.pass(Duration.ofMillis(10));
+            time.advance(Duration.ofMillis(10));
         }
         assertThat(fake.count("drain")).isBetween(9L, 11L);
     }
@@ -250,20 +251,20 @@ class ElasticsearchChangesTest {
         fake.failures.put("drain", Problem.NO_ENDPOINT);
         settle(Interest.CHANGING);
         news.clear();
-        time.pass(Duration.ofMinutes(1));
+        time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
         request(DRAIN);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(facts().stepTrouble()).isPresent();
         assertThat(news).hasSize(1);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
-            time.pass(Duration.ofMillis(10));
+            time.advance(Duration.ofMillis(10));
         }
         assertThat(fake.count("drain")).isBetween(9L, 12L);
-        time.pass(Duration.ofSeconds(3));
+        time.advance(Duration.ofSeconds(3));
         fake.requests.clear();
-        time.pass(Duration.ofMinutes(1));
+        time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
     }
 
@@ -276,7 +277,7 @@ class ElasticsearchChangesTest {
             }
         });
         request(DRAIN);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(facts().stepTrouble().orElseThrow().message()).contains("IllegalStateException");
         assertThat(details()).isPresent();
     }
@@ -286,7 +287,7 @@ class ElasticsearchChangesTest {
         settle(Interest.CHANGING);
         request(List.of(new ForgetShutdown("id")));
         request(DRAIN);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.count("forget")).isZero();
         assertThat(fake.count("drain")).isEqualTo(1);
     }
@@ -297,11 +298,11 @@ class ElasticsearchChangesTest {
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("disks") && fake.count("disks") == 1) {
                 request(DRAIN);
-                time.pass(Duration.ofSeconds(5).plus(MOMENT)); // the poll hangs
+                time.advance(Duration.ofSeconds(5).plus(MOMENT)); // the poll hangs
             }
         });
-        time.pass(SECOND);
-        time.pass(SECOND.multipliedBy(10));
+        time.advance(SECOND);
+        time.advance(SECOND.multipliedBy(10));
         assertThat(fake.count("drain")).isZero();
         assertThat(details()).isPresent();
         assertThat(news).hasSize(1);
@@ -311,7 +312,7 @@ class ElasticsearchChangesTest {
     void afterStepsAQuietClusterIsReadInFull() {
         settle(Interest.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.names()).containsExactly("exclude", "health", "view");
     }
 
@@ -319,22 +320,22 @@ class ElasticsearchChangesTest {
     void furtherStepsOnAQuietClusterNeedNotWaitForItsNextPoll() {
         settle(Interest.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         request(DRAIN);
-        time.pass(Duration.ofMillis(999));
+        time.advance(Duration.ofMillis(999));
         assertThat(fake.count("drain")).isZero();
-        time.pass(MOMENT);
+        time.advance(MOMENT);
         assertThat(fake.count("drain")).isEqualTo(1);
     }
 
     @Test
     void nothingIsDoneToAClusterThatIsNotWatched() {
         request(DRAIN);
-        time.pass(SECOND);
+        time.advance(SECOND);
         settle(Interest.CHANGING);
         request(DRAIN);
         monitor.forget(ES);
-        time.pass(SECOND);
+        time.advance(SECOND);
         assertThat(fake.count("drain")).isZero();
         assertThat(facts()).isEqualTo(ElasticsearchFacts.NONE);
     }
@@ -344,13 +345,13 @@ class ElasticsearchChangesTest {
     void largeClusterIsReadLessOften() {
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("state")) {
-                time.pass(SECOND.multipliedBy(12));
+                time.advance(SECOND.multipliedBy(12));
             }
         });
         settle(Interest.CHANGING);
         Instant end = time.instant().plus(Duration.ofMinutes(4));
         while (time.instant().isBefore(end)) {
-            time.pass(SECOND);
+            time.advance(SECOND);
             assertThat(UsableFacts.fresh(facts(), time.instant()).flatMap(ElasticsearchFacts.Known::details))
                     .as("at %s", time.instant())
                     .isPresent();
@@ -362,7 +363,7 @@ class ElasticsearchChangesTest {
     /** Watches until the first poll is done, and counts from there. */
     private void settle(Interest interest) {
         watch(interest);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         fake.requests.clear();
         news.clear();
     }

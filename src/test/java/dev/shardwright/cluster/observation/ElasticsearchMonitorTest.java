@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.Endpoint;
 import dev.shardwright.elasticsearch.Problem;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.simulation.VirtualClock;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +31,8 @@ class ElasticsearchMonitorTest {
     private static final Target NOBODY = new Target(List.of(), false, "op", "pw", List.of(), Optional.empty());
     private static final Duration STEADY_AGE = Duration.ofSeconds(80);
 
-    private final ManualTime time = new ManualTime();
+    private final VirtualClock time = new VirtualClock();
+    private VirtualScheduler scheduler;
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
     private final List<ResourceID> news = new CopyOnWriteArrayList<>();
     private double jitter;
@@ -52,7 +54,7 @@ class ElasticsearchMonitorTest {
     @Test
     void putsTheFactsTogether() {
         monitor.watch(ES, TARGET, Interest.ACTIVE);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         Known known = fresh(Duration.ofSeconds(1)).orElseThrow();
         assertThat(known.clusterName()).isEqualTo("es");
         assertThat(known.clusterUuid()).contains("uuid");
@@ -68,7 +70,7 @@ class ElasticsearchMonitorTest {
     @Test
     void steadyAsksSixTimesInAnyMinute() {
         settle();
-        time.pass(Duration.ofMinutes(60));
+        time.advance(Duration.ofMinutes(60));
         assertThat(fake.mostInAMinute()).isEqualTo(6);
         assertThat(fake.requests).hasSize(60 * 6);
         assertThat(fake.count("view")).isEqualTo(60);
@@ -80,7 +82,7 @@ class ElasticsearchMonitorTest {
     void jitterOnlyLengthensTheInterval() {
         jitter = 1;
         settle();
-        time.pass(Duration.ofMinutes(60));
+        time.advance(Duration.ofMinutes(60));
         assertThat(fake.mostInAMinute()).isLessThanOrEqualTo(6);
         assertThat(fake.requests.size()).isBetween(320, 330);
     }
@@ -93,7 +95,7 @@ class ElasticsearchMonitorTest {
         for (int i = 0; i < 9; i++) {
             monitor.watch(new ResourceID("es" + i, "ns"), TARGET, Interest.STEADY);
         }
-        assertThat(time.due()).hasSize(9).doesNotHaveDuplicates();
+        assertThat(scheduler.scheduled()).hasSize(9).doesNotHaveDuplicates();
     }
 
     @Test
@@ -101,7 +103,7 @@ class ElasticsearchMonitorTest {
         settle();
         for (int i = 0; i < 600; i++) {
             monitor.watch(ES, TARGET, Interest.STEADY);
-            time.pass(Duration.ofMillis(100));
+            time.advance(Duration.ofMillis(100));
         }
         assertThat(fake.requests).hasSize(6);
         assertThat(fake.targets).containsExactly(TARGET);
@@ -110,9 +112,9 @@ class ElasticsearchMonitorTest {
     @Test
     void activeAsksEverySecond() {
         monitor.watch(ES, TARGET, Interest.ACTIVE);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         fake.requests.clear();
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         assertThat(fake.count("health")).isEqualTo(10);
         assertThat(fake.count("view")).isEqualTo(10);
         assertThat(fake.count("versions")).isZero();
@@ -123,12 +125,12 @@ class ElasticsearchMonitorTest {
     void moreInterestPollsAtOnceAndLessGoesBackToTheBudget() {
         settle();
         monitor.watch(ES, TARGET, Interest.ACTIVE);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fake.names()).containsExactly("health", "view");
         monitor.watch(ES, TARGET, Interest.STEADY);
-        time.pass(Duration.ofSeconds(1));
+        time.advance(Duration.ofSeconds(1));
         fake.requests.clear();
-        time.pass(Duration.ofMinutes(1));
+        time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).hasSize(6);
     }
 
@@ -136,7 +138,7 @@ class ElasticsearchMonitorTest {
     void looksCloserWhenTheHealthChanged() {
         settle();
         fake.nodes = List.of(fake.nodes.get(1));
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         assertThat(fake.names()).containsExactly("health", "view", "versions");
         assertThat(fresh(STEADY_AGE).orElseThrow().nodes())
                 .extracting(Node::name)
@@ -149,7 +151,7 @@ class ElasticsearchMonitorTest {
         settle();
         fake.nodes = List.of(ScriptedElasticsearch.node("d-0", "other-process", "data"), fake.nodes.get(1));
         fake.version = "9.1.0";
-        time.pass(Duration.ofMinutes(1));
+        time.advance(Duration.ofMinutes(1));
         assertThat(fake.count("versions")).isEqualTo(1);
         assertThat(fresh(STEADY_AGE).orElseThrow().nodes().getFirst().version()).contains("9.1.0");
     }
@@ -158,11 +160,11 @@ class ElasticsearchMonitorTest {
     void aVersionThatIsNotToldIsUnknownAndAskedForWithinTheBudget() {
         fake.silentNode = Optional.of("d-0");
         settle();
-        time.pass(Duration.ofMinutes(10));
+        time.advance(Duration.ofMinutes(10));
         assertThat(fresh(STEADY_AGE).orElseThrow().nodes().getFirst().version()).isEmpty();
         assertThat(fake.mostInAMinute()).isLessThanOrEqualTo(6);
         fake.silentNode = Optional.empty();
-        time.pass(Duration.ofMinutes(1));
+        time.advance(Duration.ofMinutes(1));
         assertThat(fresh(STEADY_AGE).orElseThrow().nodes().getFirst().version()).contains("8.19.21");
     }
 
@@ -171,14 +173,14 @@ class ElasticsearchMonitorTest {
         settle();
         Instant before = time.instant();
         fake.failure = Optional.of(Problem.TIMED_OUT);
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         assertThat(fresh(STEADY_AGE)).isEmpty();
         ElasticsearchFacts facts = monitor.facts(ES);
         assertThat(facts.known()).isPresent();
         assertThat(facts.trouble().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
 
         fake.failure = Optional.of(Problem.UNREACHABLE);
-        time.pass(Duration.ofSeconds(20));
+        time.advance(Duration.ofSeconds(20));
         facts = monitor.facts(ES);
         assertThat(facts.trouble().orElseThrow().problem()).isEqualTo(Problem.UNREACHABLE);
         assertThat(facts.trouble().orElseThrow().since()).isEqualTo(before.plusSeconds(10));
@@ -186,7 +188,7 @@ class ElasticsearchMonitorTest {
         assertThat(fake.requests).as("one try each ten seconds").hasSize(3);
 
         fake.failure = Optional.empty();
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         assertThat(fresh(Duration.ofSeconds(1))).as("everything was read anew").isPresent();
         assertThat(news).as("known, timed out, unreachable, well").hasSize(4);
     }
@@ -200,7 +202,7 @@ class ElasticsearchMonitorTest {
         assertThat(fake.targets).as("the connection of the polls").containsExactly(TARGET);
 
         fake.failure = Optional.of(Problem.TIMED_OUT);
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         fake.requests.clear();
         assertThat(monitor.statistics(new ResourceID("es", "ns")).asOptional()).isEmpty();
         assertThat(fake.requests).isEmpty();
@@ -212,7 +214,7 @@ class ElasticsearchMonitorTest {
         settle();
         fake.failure = Optional.empty();
         monitor.watch(ES, target("10.0.0.2"), Interest.STEADY);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fresh(Duration.ofSeconds(1))).isPresent();
         assertThat(fake.targets).containsExactly(TARGET, target("10.0.0.2"));
     }
@@ -221,21 +223,21 @@ class ElasticsearchMonitorTest {
     void nobodyIsAskedAgainAndAgainWhereNoNodeRuns() {
         fake.failure = Optional.of(Problem.NO_ENDPOINT);
         monitor.watch(ES, NOBODY, Interest.ACTIVE);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(monitor.facts(ES).trouble().orElseThrow().problem()).isEqualTo(Problem.NO_ENDPOINT);
         assertThat(news).containsExactly(ES);
         fake.requests.clear();
-        time.pass(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         monitor.watch(ES, NOBODY, Interest.ACTIVE);
-        time.pass(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(fake.requests).isEmpty();
 
         fake.failure = Optional.empty();
         monitor.watch(ES, TARGET, Interest.ACTIVE);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         assertThat(fresh(Duration.ofSeconds(1))).as("asked at once").isPresent();
         fake.requests.clear();
-        time.pass(Duration.ofSeconds(3));
+        time.advance(Duration.ofSeconds(3));
         assertThat(fake.count("health")).isEqualTo(3);
     }
 
@@ -243,14 +245,14 @@ class ElasticsearchMonitorTest {
     @Test
     void clusterWhoseNodesGoIsAskedOnceMore() {
         monitor.watch(ES, TARGET, Interest.ACTIVE);
-        time.pass(Duration.ZERO);
+        time.advance(Duration.ZERO);
         monitor.watch(ES, NOBODY, Interest.ACTIVE);
         fake.failure = Optional.of(Problem.NO_ENDPOINT);
-        time.pass(Duration.ofSeconds(1));
+        time.advance(Duration.ofSeconds(1));
         assertThat(fresh(STEADY_AGE)).isEmpty();
         assertThat(news).hasSize(2);
         fake.requests.clear();
-        time.pass(Duration.ofMinutes(1));
+        time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
     }
 
@@ -259,7 +261,7 @@ class ElasticsearchMonitorTest {
     void nodesThatDoNotAnswerAreAskedOn() {
         fake.failure = Optional.of(Problem.UNREACHABLE);
         monitor.watch(ES, TARGET, Interest.ACTIVE);
-        time.pass(Duration.ofSeconds(5));
+        time.advance(Duration.ofSeconds(5));
         assertThat(fake.count("health")).isEqualTo(6);
     }
 
@@ -267,7 +269,7 @@ class ElasticsearchMonitorTest {
     void countersAndTimesAreNoNews() {
         settle();
         fake.initializingShards = 7;
-        time.pass(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(news).containsExactly(ES);
         assertThat(fresh(STEADY_AGE).orElseThrow().health().initializingShards())
                 .isEqualTo(7);
@@ -277,7 +279,7 @@ class ElasticsearchMonitorTest {
     void twoClustersUnderOneAddressAreTrouble() {
         settle();
         fake.healthName = "another";
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         assertThat(fresh(STEADY_AGE)).isEmpty();
         assertThat(monitor.facts(ES).trouble().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
     }
@@ -286,10 +288,10 @@ class ElasticsearchMonitorTest {
     void outlivesEveryException() {
         settle();
         fake.bug = Optional.of(new IllegalStateException("bug"));
-        time.pass(Duration.ofSeconds(20));
+        time.advance(Duration.ofSeconds(20));
         assertThat(monitor.facts(ES).trouble().orElseThrow().problem()).isEqualTo(Problem.UNEXPECTED);
         fake.bug = Optional.empty();
-        time.pass(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(10));
         assertThat(fresh(Duration.ofSeconds(1))).isPresent();
     }
 
@@ -299,7 +301,7 @@ class ElasticsearchMonitorTest {
         monitor.forget(ES);
         assertThat(monitor.facts(ES)).isEqualTo(ElasticsearchFacts.NONE);
         assertThat(fake.closed).isTrue();
-        time.pass(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(fake.requests).isEmpty();
     }
 
@@ -338,6 +340,7 @@ class ElasticsearchMonitorTest {
     }
 
     private ElasticsearchMonitor monitor(DoubleSupplier random) {
+        scheduler = new VirtualScheduler(time);
         return new ElasticsearchMonitor(
                 time,
                 target -> {
@@ -345,13 +348,13 @@ class ElasticsearchMonitorTest {
                     return fake;
                 },
                 news::add,
-                new PollScheduler(time.scheduler(), Runnable::run, random));
+                new PollScheduler(scheduler, Runnable::run, random));
     }
 
     /** Watches until the first poll is done, and counts from there. */
     private void settle() {
         monitor.watch(ES, TARGET, Interest.STEADY);
-        time.pass(Duration.ofSeconds((long) (3 * jitter)));
+        time.advance(Duration.ofSeconds((long) (3 * jitter)));
         fake.requests.clear();
     }
 
