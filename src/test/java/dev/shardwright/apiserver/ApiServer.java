@@ -1,10 +1,15 @@
 package dev.shardwright.apiserver;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.shardwright.kubernetes.ClientJson;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -74,7 +79,11 @@ public final class ApiServer {
                 .withTestDir(HOME.toString())
                 .withOfflineMode(true)
                 .withApiServerVersion(VERSION)
-                .withApiServerFlags(List.of("--audit-policy-file=" + policy, "--audit-log-path=" + log))
+                .withApiServerFlags(List.of(
+                        "--audit-policy-file=" + policy,
+                        "--audit-log-path=" + log,
+                        // In megabytes. A mark is a position in the file, so the log must not be rotated.
+                        "--audit-log-maxsize=100000"))
                 .build());
         server.start();
         Runtime.getRuntime().addShutdownHook(new Thread(server::stop));
@@ -102,7 +111,7 @@ public final class ApiServer {
 
     /** A client with the rights of a service account, as our manifests grant them. Close it. */
     public KubernetesClient clientAs(String namespace, String serviceAccount) {
-        return build(serviceAccount + "/" + namespace, "system:serviceaccount:" + namespace + ":" + serviceAccount);
+        return build(serviceAccount + "/" + namespace, user(namespace, serviceAccount));
     }
 
     /** A client that reads resources as that of the operator does. All share what Jackson has learned about the types. */
@@ -116,6 +125,32 @@ public final class ApiServer {
                 .withConfig(config)
                 .withKubernetesSerialization(SERIALIZATION)
                 .build();
+    }
+
+    /** Waits until a user has a right: the API server uses a new role or binding only when its own cache has it. */
+    void awaitRight(String user, String verb, Class<? extends HasMetadata> kind, String namespace) {
+        SubjectAccessReview review = new SubjectAccessReviewBuilder()
+                .withNewSpec()
+                .withUser(user)
+                .withNewResourceAttributes()
+                .withVerb(verb)
+                .withGroup(HasMetadata.getGroup(kind))
+                .withResource(HasMetadata.getPlural(kind))
+                .withNamespace(namespace)
+                .endResourceAttributes()
+                .endSpec()
+                .build();
+        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> client.authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(review)
+                .getStatus()
+                .getAllowed());
+    }
+
+    /** The user name of a service account. */
+    static String user(String namespace, String serviceAccount) {
+        return "system:serviceaccount:" + namespace + ":" + serviceAccount;
     }
 
     /** A namespace that no other test uses. */

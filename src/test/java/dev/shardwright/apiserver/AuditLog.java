@@ -57,6 +57,7 @@ public final class AuditLog {
         catchUp(size());
         return linesSince(mark).stream()
                 .filter(line -> line.contains(userAgent)) // reading all of them as JSON would take long
+                .filter(line -> line.startsWith("{\"kind\"")) // a mark can be inside of a line
                 .map(AuditLog::call)
                 .filter(call -> call.userAgent().equals(userAgent))
                 .toList();

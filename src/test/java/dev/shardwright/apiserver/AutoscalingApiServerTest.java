@@ -72,7 +72,7 @@ class AutoscalingApiServerTest extends OperatorTest {
     }
 
     private void record(List<AutoscalingStatus> entries) {
-        client.resource(live("es")).editStatus(c -> Fixtures.recording(c, entries));
+        editStatus(live("es"), c -> Fixtures.recording(c, entries));
     }
 
     private AutoscalingStatus entry() {

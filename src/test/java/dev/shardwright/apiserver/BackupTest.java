@@ -25,6 +25,7 @@ abstract class BackupTest extends OperatorTest {
 
     @AfterEach
     void closeSearch() {
+        stop();
         search.close();
     }
 

@@ -145,7 +145,7 @@ class ChangesApiServerTest extends OperatorTest {
         settle();
         assertThat(client.resource(pod).get().getMetadata().getAnnotations()).doesNotContainKey(Labels.SECRETS_CHANGED);
 
-        client.resource(secret(Names.elasticUser("es"))).edit(secret -> new SecretBuilder(secret)
+        edit(secret(Names.elasticUser("es")), secret -> new SecretBuilder(secret)
                 .addToStringData("password", "another-long-password")
                 .build());
 
@@ -214,11 +214,11 @@ class ChangesApiServerTest extends OperatorTest {
             assertThat(secret("es-http-certs").getData())
                     .containsEntry("tls.crt", secret("mine").getData().get("tls.crt"));
         });
-        client.resource(secret("keys"))
-                .edit(s -> new SecretBuilder(s).addToData("two.key", "Yg==").build());
+        edit(
+                secret("keys"),
+                s -> new SecretBuilder(s).addToData("two.key", "Yg==").build());
         Map<String, String> another = certificate();
-        client.resource(secret("mine"))
-                .edit(s -> new SecretBuilder(s).addToStringData(another).build());
+        edit(secret("mine"), s -> new SecretBuilder(s).addToStringData(another).build());
         patiently().untilAsserted(() -> {
             assertThat(secret("es-secure-settings").getData()).containsOnlyKeys("one.key", "two.key");
             assertThat(Base64.getDecoder()
@@ -240,8 +240,9 @@ class ChangesApiServerTest extends OperatorTest {
         // So that the operator itself leaves it alone.
         client.resource(live("es")).delete();
         patiently().until(() -> live("es") == null);
+        catchUp();
         StatefulSet seen = statefulSet("es-data");
-        client.resource(seen).edit(s -> new StatefulSetBuilder(s)
+        edit(seen, s -> new StatefulSetBuilder(s)
                 .editSpec()
                 .withReplicas(4)
                 .endSpec()
@@ -266,7 +267,7 @@ class ChangesApiServerTest extends OperatorTest {
     void claimThatIsGoneIsNotMadeAnewByAnApply() {
         boundClaim("data", 0);
         PersistentVolumeClaim seen = claim("data", 0);
-        client.resource(seen).edit(c -> new PersistentVolumeClaimBuilder(c)
+        edit(seen, c -> new PersistentVolumeClaimBuilder(c)
                 .editMetadata()
                 .withFinalizers()
                 .endMetadata()
@@ -294,7 +295,7 @@ class ChangesApiServerTest extends OperatorTest {
 
     /** What the controller says when it has followed the size. */
     private void allPodsGone(String name) {
-        client.resource(statefulSet(name)).editStatus(s -> new StatefulSetBuilder(s)
+        editStatus(statefulSet(name), s -> new StatefulSetBuilder(s)
                 .withNewStatus()
                 .withReplicas(0)
                 .withObservedGeneration(s.getMetadata().getGeneration())
@@ -330,7 +331,7 @@ class ChangesApiServerTest extends OperatorTest {
                         .endSpec()
                         .build())
                 .create();
-        client.resource(made).editStatus(c -> new PersistentVolumeClaimBuilder(c)
+        editStatus(made, c -> new PersistentVolumeClaimBuilder(c)
                 .withNewStatus()
                 .withPhase("Bound")
                 .withAccessModes("ReadWriteOnce")

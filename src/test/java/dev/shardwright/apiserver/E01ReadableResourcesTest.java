@@ -137,6 +137,7 @@ class E01ReadableResourcesTest extends OperatorTest {
             "E1 a quota keeps a Snapshot from its ConfigMap: the status quotes the API server, and it goes on later")
     void refusedConfigMap() throws Exception {
         ResourceQuota quota = quota();
+        awaitQuotaRefuses("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: probe}");
         try (FakeSearch search = new FakeSearch()) {
             accepted("SnapshotRepository", "base", "{external: {url: '" + search.url() + "'}, fs: {location: /snap}}");
             accepted("Snapshot", "first", "{repositoryRef: {name: base}}");

@@ -79,6 +79,7 @@ class E03CredentialsTest extends OperatorTest {
 
     @AfterEach
     void close() {
+        stop();
         listeners.forEach(l -> l.server.stop(0));
     }
 
@@ -251,9 +252,9 @@ class E03CredentialsTest extends OperatorTest {
     }
 
     private Secret edit(String secret, Map<String, String> entries) {
-        return client.secrets().inNamespace(namespace).withName(secret).edit(s -> new SecretBuilder(s)
-                .withStringData(entries)
-                .build());
+        return edit(
+                secret(secret),
+                s -> new SecretBuilder(s).withStringData(entries).build());
     }
 
     /** Creates a repository there; gives its name. */

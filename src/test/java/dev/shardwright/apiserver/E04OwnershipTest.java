@@ -212,6 +212,7 @@ class E04OwnershipTest extends OperatorTest {
         settle();
         client.resource(live("es")).delete();
         patiently().until(() -> live("es") == null);
+        catchUp();
         children("es").forEach(child -> change(child, m -> m.setOwnerReferences(List.of())));
         List<HasMetadata> left = children("es");
         create("es", SMALL);
@@ -333,7 +334,7 @@ class E04OwnershipTest extends OperatorTest {
         create("es", SMALL);
         settle();
         Map<String, String> before = secret("es-elastic-user").getMetadata().getAnnotations();
-        client.resource(secret("es-elastic-user")).edit(s -> new SecretBuilder(s)
+        edit(secret("es-elastic-user"), s -> new SecretBuilder(s)
                 .addToStringData("password", "summer-2026")
                 .build());
         settle();
@@ -367,7 +368,7 @@ class E04OwnershipTest extends OperatorTest {
                         .withStatus(null)
                         .build())
                 .create();
-        client.resource(made).editStatus(c -> new PersistentVolumeClaimBuilder(c)
+        editStatus(made, c -> new PersistentVolumeClaimBuilder(c)
                 .withNewStatus()
                 .withPhase("Bound")
                 .endStatus()
@@ -443,16 +444,14 @@ class E04OwnershipTest extends OperatorTest {
                         .addNewSubject("", "ServiceAccount", EDITOR, namespace)
                         .build())
                 .create();
+        server.awaitRight(ApiServer.user(namespace, EDITOR), "create", Secret.class, namespace);
         return server.clientAs(namespace, EDITOR);
     }
 
     private void change(HasMetadata object, Consumer<ObjectMeta> change) {
-        patiently().until(() -> {
-            client.resource(object).edit(o -> {
-                change.accept(o.getMetadata());
-                return o;
-            });
-            return true;
+        edit(object, o -> {
+            change.accept(o.getMetadata());
+            return o;
         });
     }
 

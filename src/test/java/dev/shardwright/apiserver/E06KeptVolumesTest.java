@@ -48,7 +48,7 @@ class E06KeptVolumesTest extends OperatorTest {
                 .containsAllEntriesOf(template.getMetadata().getLabels()));
         assertThat(claims().getFirst().getSpec()).isEqualTo(made.getSpec());
 
-        client.resource(claims().getFirst()).edit(c -> new PersistentVolumeClaimBuilder(c)
+        edit(claims().getFirst(), c -> new PersistentVolumeClaimBuilder(c)
                 .editMetadata()
                 .addToLabels(Labels.INSTANCE, "es")
                 .endMetadata()

@@ -248,7 +248,7 @@ class E07OwnedSettingsTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(volumes("es-master")).doesNotContain("http-certs"));
         update("es", plain);
         patiently().untilAsserted(() -> assertThat(replicas("es-master")).isEqualTo(3));
-        assertThat(volumes("es-data")).doesNotContain("http-certs");
+        patiently().untilAsserted(() -> assertThat(volumes("es-data")).doesNotContain("http-certs"));
 
         stop();
         nodeRuns("es");
@@ -265,7 +265,7 @@ class E07OwnedSettingsTest extends OperatorTest {
 
     /** Says so in the status, in place of the operator. */
     private void nodeRuns(String cluster) {
-        client.resource(live(cluster)).editStatus(c -> {
+        editStatus(live(cluster), c -> {
             ElasticClusterStatus s = c.getStatus();
             c.setStatus(new ElasticClusterStatus(
                     s.observedGeneration(),

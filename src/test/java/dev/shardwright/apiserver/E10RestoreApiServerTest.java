@@ -64,7 +64,7 @@ class E10RestoreApiServerTest extends BackupTest {
         settle();
         assertThat(get(Restore.class, "back")).isNotNull();
 
-        client.resource(get(Restore.class, "back")).edit(restore -> {
+        edit(get(Restore.class, "back"), restore -> {
             restore.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
             return restore;
         });
@@ -105,10 +105,11 @@ class E10RestoreApiServerTest extends BackupTest {
     void addressIsWithdrawn() {
         secured();
         restoring();
-        client.secrets().inNamespace(namespace).withName("user").edit(secret -> {
+        edit(secret("user"), secret -> {
             secret.setStringData(Map.of("url", "https://other.example.org"));
             return secret;
         });
+        becomes(Restore.class, "back", "Succeeded", "Unknown CredentialsRefused");
         client.resource(get(Restore.class, "back")).delete();
 
         becomes(Restore.class, "back", "Succeeded", "False DeletionPending", "Secret user is for other addresses");
@@ -129,7 +130,7 @@ class E10RestoreApiServerTest extends BackupTest {
                         .withData(Map.of("restore.json", record))
                         .build())
                 .create();
-        client.resource(restore).editStatus(r -> {
+        editStatus(restore, r -> {
             r.setStatus(r.getStatus().toBuilder().record(null).build());
             return r;
         });

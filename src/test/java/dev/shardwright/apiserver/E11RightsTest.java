@@ -10,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.apiserver.AuditLog.Call;
 import dev.shardwright.kubernetes.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -32,6 +33,7 @@ class E11RightsTest extends OperatorTest {
     void start() {
         namespace = server.newNamespace();
         kubectl("apply", "-n", namespace, "-k", "deploy/namespaced");
+        server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "list", ElasticCluster.class, namespace);
         startOperator();
     }
 
@@ -109,6 +111,7 @@ class E11RightsTest extends OperatorTest {
                     "zones-" + namespace,
                     "--clusterrole=shardwright-zones",
                     "--serviceaccount=" + namespace + ":" + SERVICE_ACCOUNT);
+            server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "list", Node.class, "");
             clock.set(clock.instant().plus(Duration.ofMinutes(1)));
             change("zoned", 9);
             patiently().until(() -> statefulSet("zoned-data") != null);

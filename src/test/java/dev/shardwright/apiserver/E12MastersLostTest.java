@@ -60,7 +60,7 @@ class E12MastersLostTest extends OperatorTest {
                 .isEqualTo("CannotElectMaster"));
         var claim = client.persistentVolumeClaims().inNamespace(namespace).withName("data-es-m-0");
         claim.delete();
-        claim.edit(c -> new PersistentVolumeClaimBuilder(c)
+        edit(claim.get(), c -> new PersistentVolumeClaimBuilder(c)
                 .editMetadata()
                 .withFinalizers(List.of())
                 .endMetadata()

@@ -74,6 +74,7 @@ class F05AmazonApiServerTest extends OperatorTest {
 
     @AfterEach
     void close() {
+        stop();
         domain.close();
         cluster.stop(0);
     }

@@ -72,6 +72,9 @@ final class FakeSearch implements AutoCloseable {
     /** While true, nobody may do anything. */
     final AtomicBoolean locked = new AtomicBoolean();
 
+    /** While true, it closes each connection without an answer. It keeps its port, so that no other test gets it. */
+    final AtomicBoolean unreachable = new AtomicBoolean();
+
     private record Answer(int status, Object json) {
         static Answer missing(String type) {
             return refused(404, type, "none");
@@ -165,6 +168,9 @@ final class FakeSearch implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
+            if (unreachable.get()) {
+                return;
+            }
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().getPath();
             String method = exchange.getRequestMethod();

@@ -16,6 +16,7 @@ import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.TestClients;
 import dev.shardwright.elasticsearch.Trust;
 import dev.shardwright.elasticsearch.Verdict;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class FakeSearchTest {
     private final FakeSearch search = new FakeSearch();
     private final HttpData client =
-            new HttpData(Target.outside(BaseUrl.of(search.url()), new Authentication.None(), new Trust.Public()));
+            TestClients.data(Target.outside(BaseUrl.of(search.url()), new Authentication.None(), new Trust.Public()));
 
     FakeSearchTest() throws IOException {}
 

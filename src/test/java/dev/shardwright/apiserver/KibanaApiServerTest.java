@@ -39,6 +39,7 @@ class KibanaApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         search.close();
     }
 
@@ -215,7 +216,7 @@ class KibanaApiServerTest extends OperatorTest {
         config.getData().keySet().forEach(key -> changed.put(key, "server.port: 80"));
         changed.put("pod-template.json", template.replace("kibana/kibana", "mine"));
         changed.put("trusted-authorities", text(config, "trusted-authorities"));
-        client.resource(config).edit(secret -> {
+        edit(config, secret -> {
             secret.setStringData(changed);
             return secret;
         });
@@ -234,6 +235,7 @@ class KibanaApiServerTest extends OperatorTest {
         apply("paused: true");
         becomes("Reconciling", "False Paused");
         client.resource(secret("kb-kibana-config")).delete();
+        catchUp();
         apply("version: 8.18.0");
         becomes("Stalled", "True IncompatibleVersion");
         settle();
@@ -384,6 +386,7 @@ class KibanaApiServerTest extends OperatorTest {
 
     /** What the garbage collector does. */
     private void deleteChildren() {
+        catchUp(); // An operator that has not seen the deletion of the Kibana creates them again.
         deletePods();
         List<HasMetadata> owned = new java.util.ArrayList<>();
         owned.add(deployment());

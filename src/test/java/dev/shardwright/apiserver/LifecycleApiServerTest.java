@@ -36,6 +36,7 @@ class LifecycleApiServerTest extends OperatorTest {
 
     @AfterEach
     void closeSearch() {
+        stop();
         search.close();
     }
 

@@ -2,16 +2,19 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.resources.ChildObject;
 import dev.shardwright.cluster.resources.ChildObjects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -31,12 +34,24 @@ class ManifestsTest {
 
     private static ApiServer server;
     private static Kubectl installed;
+    private static KubernetesClient operator;
 
     @BeforeAll
     static void install() {
         server = ApiServer.shared();
         installed = server.kubectl(
                 "apply", "--server-side", "--force-conflicts", "--warnings-as-errors", "-k", "deploy/manifests");
+        assertThat(installed.exitCode()).as(installed.output()).isZero();
+        server.awaitRight(ApiServer.user(NAMESPACE, SERVICE_ACCOUNT), "watch", ElasticCluster.class, "default");
+        server.awaitRight(ApiServer.user(NAMESPACE, SERVICE_ACCOUNT), "get", Lease.class, NAMESPACE);
+        operator = server.clientAs(NAMESPACE, SERVICE_ACCOUNT);
+    }
+
+    /** The chart has a binding of the same name, and its test may run after this one. */
+    @AfterAll
+    static void removeBinding() {
+        server.client().rbac().clusterRoleBindings().withName(SERVICE_ACCOUNT).delete();
+        operator.close();
     }
 
     @Test
@@ -198,13 +213,12 @@ class ManifestsTest {
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        try (KubernetesClient operator = server.clientAs(NAMESPACE, SERVICE_ACCOUNT)) {
-            return operator.authorization()
-                    .v1()
-                    .selfSubjectAccessReview()
-                    .create(question)
-                    .getStatus()
-                    .getAllowed();
-        }
+
+        return operator.authorization()
+                .v1()
+                .selfSubjectAccessReview()
+                .create(question)
+                .getStatus()
+                .getAllowed();
     }
 }

@@ -42,6 +42,7 @@ class MigrationApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         source.close();
         target.close();
     }
@@ -192,7 +193,7 @@ class MigrationApiServerTest extends OperatorTest {
         restored("move-delta-2");
         becomes("True", "Switched");
         assertThat(source.blocked()).isNotEmpty();
-        client.services().inNamespace(namespace).withName("search").edit(s -> {
+        edit(get(Service.class, "search"), s -> {
             s.getSpec().setExternalName("localhost");
             return s;
         });
@@ -258,7 +259,6 @@ class MigrationApiServerTest extends OperatorTest {
         becomes("Unknown", "ServiceTaken");
         assertThat(leadsTo()).isEqualTo("theirs.example.org");
         assertThat(source.changes()).isEmpty();
-        source.finishes(false);
         client.services().inNamespace(namespace).withName("search").delete();
         patiently().until(() -> source.snapshots().size() == 1);
         target.locked.set(true); // The Restore would end at once: the target does not have the snapshot.
@@ -274,6 +274,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     private void migrate(String cutover, String external) {
+        source.finishes(false); // The test locks the target before the first snapshot ends.
         load("""
                 apiVersion: shardwright.dev/v1alpha1
                 kind: Migration
@@ -291,7 +292,6 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     private void firstCopy() {
-        source.finishes(false);
         patiently().until(() -> source.snapshots().size() == 1);
         target.locked.set(true);
         source.finishes(true);

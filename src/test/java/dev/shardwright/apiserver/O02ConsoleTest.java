@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -247,6 +248,7 @@ class O02ConsoleTest {
                 "--verb=get,list",
                 "--resource=elasticclusters.shardwright.dev");
         SERVER.kubectl("create", "rolebinding", "alice", "-n=payments", "--role=reader", "--user=alice");
+        SERVER.awaitRight("alice", "list", ElasticCluster.class, "payments");
 
         browser.open(console("--as=alice"));
         browser.await("You have no permission to read this in namespace default");

@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.api.ElasticCluster;
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +25,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +77,7 @@ abstract class OperatorTest {
         startOperator();
     }
 
+    /** Call it before a server of the test is closed: another test may get its port, and then the requests of this operator. */
     @AfterEach
     void stop() {
         operators.forEach(RunningOperator::close);
@@ -95,19 +101,25 @@ abstract class OperatorTest {
 
     void update(String name, String spec) {
         ElasticCluster wanted = resource(name, spec);
-        // The operator writes the status of the same object.
-        await().atMost(PATIENCE)
+        edit(wanted, live -> {
+            live.setSpec(wanted.getSpec());
+            return live;
+        });
+    }
+
+    /** Changes the current version of an object. The operator may write the same object at any time. */
+    <R extends HasMetadata> R edit(R object, UnaryOperator<R> change) {
+        return retryOnConflict(object, current -> current.edit(change));
+    }
+
+    <R extends HasMetadata> R editStatus(R object, UnaryOperator<R> change) {
+        return retryOnConflict(object, current -> current.editStatus(change));
+    }
+
+    private <R extends HasMetadata> R retryOnConflict(R object, Function<Resource<R>, R> write) {
+        return patiently()
                 .ignoreExceptionsMatching(OperatorTest::isConflict)
-                .until(() -> {
-                    client.resources(ElasticCluster.class)
-                            .inNamespace(namespace)
-                            .withName(name)
-                            .edit(live -> {
-                                live.setSpec(wanted.getSpec());
-                                return live;
-                            });
-                    return true;
-                });
+                .until(() -> write.apply(client.resource(client.resource(object).get())), Objects::nonNull);
     }
 
     private static boolean isConflict(Throwable error) {
@@ -264,13 +276,22 @@ abstract class OperatorTest {
     }
 
     void touch(HasMetadata object, int round) {
-        client.resource(object).edit(o -> {
+        edit(object, o -> {
             Map<String, String> annotations = new HashMap<>(
                     Optional.ofNullable(o.getMetadata().getAnnotations()).orElse(Map.of()));
             annotations.put("touched", "t" + round);
             o.getMetadata().setAnnotations(annotations);
             return o;
         });
+    }
+
+    /** The API server enforces a quota only when its own cache has it. */
+    void awaitQuotaRefuses(String manifest) {
+        patiently().untilAsserted(() -> assertThatThrownBy(() -> client.resource(manifest)
+                        .inNamespace(namespace)
+                        .dryRun(true)
+                        .create())
+                .hasMessageContaining("exceeded quota"));
     }
 
     /** What the operators of this test have asked the API server for since then. */
@@ -299,21 +320,27 @@ abstract class OperatorTest {
         long[] mark = {0};
         Instant[] quietSince = {null};
         patiently().until(() -> {
-            if (quietSince[0] == null || !writes(mark[0]).isEmpty()) {
-                mark[0] = server.auditLog().mark();
-                quietSince[0] = isIdle() ? Instant.now() : null;
+            // Before the look at the audit log: a reconcile that ends in between may have written something.
+            boolean isOver =
+                    quietSince[0] != null && Instant.now().isAfter(quietSince[0].plus(QUIET)) && !operator.isWorking();
+            if (quietSince[0] != null && writes(mark[0]).isEmpty()) {
+                return isOver;
             }
-            return quietSince[0] != null
-                    && Instant.now().isAfter(quietSince[0].plus(QUIET))
-                    && !operator.isReconciling();
+            mark[0] = server.auditLog().mark();
+            quietSince[0] = isIdle() ? Instant.now() : null;
+            return false;
         });
     }
 
     private boolean isIdle() {
-        return operator.hasSeenEverything(client) && !operator.isReconciling();
+        // The first check saves the lists of the second.
+        return !operator.isWorking() && operator.hasSeenEverything(client) && !operator.isWorking();
     }
 
     static ConditionFactory patiently() {
-        return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(200)).ignoreExceptions();
+        return await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(200))
+                .ignoreExceptions();
     }
 }

@@ -163,7 +163,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         create("es", SMALL);
         settle();
         service("es-http", s -> s.getMetadata().getLabels().remove(Labels.MANAGED_BY));
-        client.services().inNamespace(namespace).withName("es-nodes").edit(s -> new ServiceBuilder(s)
+        edit(liveService("es-nodes"), s -> new ServiceBuilder(s)
                 .editMetadata()
                 .addToAnnotations("touched", "x")
                 .endMetadata()
@@ -330,10 +330,12 @@ class ReconcilerApiServerTest extends OperatorTest {
         create("es", SMALL);
         settle();
         claim("es", "data", 1, null, false);
-        client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName("data-es-data-1")
-                .editStatus(c -> new PersistentVolumeClaimBuilder(c)
+        editStatus(
+                client.persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withName("data-es-data-1")
+                        .get(),
+                c -> new PersistentVolumeClaimBuilder(c)
                         .withNewStatus()
                         .withPhase("Bound")
                         .endStatus()
@@ -454,7 +456,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     private void service(String name, Consumer<Service> change) {
-        client.services().inNamespace(namespace).withName(name).edit(s -> {
+        edit(liveService(name), s -> {
             change.accept(s);
             return s;
         });

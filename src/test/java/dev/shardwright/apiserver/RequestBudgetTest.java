@@ -39,6 +39,7 @@ class RequestBudgetTest extends OperatorTest {
         Map<Boolean, List<Call>> byEvent = writes.stream()
                 .collect(Collectors.partitioningBy(call -> call.resource().equals("events")));
         assertThat(byEvent.get(true)).as("events").hasSize(CLUSTERS);
+        List<Call> reads = reads(mark);
         names.forEach(name -> {
             List<Call> own = of(name, byEvent.get(false));
             assertThat(own).as("writes for %s", name).hasSizeLessThan(WRITES_A_CLUSTER); // and its event
@@ -49,7 +50,7 @@ class RequestBudgetTest extends OperatorTest {
                     .as("writes by object")
                     .hasSize(17)
                     .allSatisfy((object, count) -> assertThat(count).isEqualTo(1));
-            assertThat(of(name, reads(mark))).as("reads for %s", name).hasSizeLessThanOrEqualTo(READS_A_CLUSTER);
+            assertThat(of(name, reads)).as("reads for %s", name).hasSizeLessThanOrEqualTo(READS_A_CLUSTER);
         });
     }
 

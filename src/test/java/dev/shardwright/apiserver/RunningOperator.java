@@ -20,6 +20,7 @@ import dev.shardwright.snapshot.migration.MigrationReconciler;
 import dev.shardwright.snapshot.repository.SnapshotRepositoryReconciler;
 import dev.shardwright.snapshot.restore.RestoreReconciler;
 import dev.shardwright.snapshot.schedule.SnapshotScheduleReconciler;
+import dev.shardwright.workflow.WorkflowRunner;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -47,6 +48,9 @@ final class RunningOperator implements AutoCloseable {
     private final Map<String, Integer> passes = new ConcurrentHashMap<>(); // by kind
     private final Map<String, Integer> reconciles = new ConcurrentHashMap<>(); // by kind and name
     private final List<String> brokenInformers = new CopyOnWriteArrayList<>();
+    /** Workflows have virtual threads that the framework does not know. Each of them reads the clock. */
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
     private final KubernetesClient client;
     private final String namespace;
     private final InstantSource clock;
@@ -62,10 +66,15 @@ final class RunningOperator implements AutoCloseable {
     private final Operator operator;
 
     /** With the rights of that client, which is closed with the operator. */
-    RunningOperator(KubernetesClient client, String namespace, InstantSource clock) {
+    RunningOperator(KubernetesClient client, String namespace, InstantSource time) {
         this.client = client;
         this.namespace = namespace;
-        this.clock = clock;
+        this.clock = () -> {
+            if (Thread.currentThread().isVirtual()) {
+                threads.add(Thread.currentThread());
+            }
+            return time.instant();
+        };
         ClusterDirectory clusters = new ClusterDirectory();
         connections = new ConnectionPool(clock);
         reconciler =
@@ -164,8 +173,23 @@ final class RunningOperator implements AutoCloseable {
                 .equals(versions(i.list(r -> true))));
     }
 
+    /** Whether a reconcile or a step of a workflow is under way. */
+    boolean isWorking() {
+        threads.removeIf(thread -> !thread.isAlive());
+        return isReconciling() || threads.stream().anyMatch(RunningOperator::isInWorkflowStep);
+    }
+
+    private static boolean isInWorkflowStep(Thread thread) {
+        List<String> methods = Stream.of(thread.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith(WorkflowRunner.class.getName()))
+                .map(StackTraceElement::getMethodName)
+                .toList();
+        boolean sleeps = methods.contains("sleep") && thread.getState() != Thread.State.RUNNABLE;
+        return !methods.isEmpty() && !sleeps;
+    }
+
     /** Whether a reconcile is under way, or is about to begin. */
-    boolean isReconciling() {
+    private boolean isReconciling() {
         return controllers().anyMatch(c -> c.getEventSourceManager()
                 .getControllerEventSource()
                 .keys()

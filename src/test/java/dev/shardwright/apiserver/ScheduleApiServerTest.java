@@ -72,6 +72,7 @@ class ScheduleApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         search.close();
     }
 
@@ -231,6 +232,8 @@ class ScheduleApiServerTest extends OperatorTest {
         none.setStatus(
                 new ResourceQuotaStatus(Map.of(SNAPSHOTS, new Quantity("0")), Map.of(SNAPSHOTS, new Quantity("0"))));
         client.resource(none).updateStatus(); // no controller counts here
+        awaitQuotaRefuses("apiVersion: shardwright.dev/v1alpha1\nkind: Snapshot\nmetadata: {name: probe}\n"
+                + "spec: {repositoryRef: {name: backups}}");
         schedule("");
         becomes("Ready", "True Scheduled");
         clock.set(night(0).plusSeconds(5));
@@ -275,7 +278,9 @@ class ScheduleApiServerTest extends OperatorTest {
                 template: {spec: {repositoryRef: {name: managed}}}
                 drill: {schedule: 0 %d * * *, throwAwayCluster: {storage: {size: 3Gi}}}
                 """.formatted(drill.getHour()));
+        patiently().until(() -> status().nextRun() != null);
         clock.set(night(0).plusSeconds(5));
+        wake("managed");
         patiently().until(() -> get(Snapshot.class, run(0)) != null);
         ended(Snapshot.class, run(0), "Completed", "snapshot: taken");
         patiently().until(() -> status().kept() == 1);
@@ -283,7 +288,10 @@ class ScheduleApiServerTest extends OperatorTest {
         wake("managed");
 
         String place = "nightly-drill";
-        patiently().until(() -> get(SnapshotRepository.class, place) != null);
+        patiently()
+                .until(() -> get(SnapshotRepository.class, place) != null
+                        && live(place) != null
+                        && get(Restore.class, drill()) != null);
         assertThat(get(SnapshotRepository.class, place).getSpec().readOnly()).isTrue();
         ElasticCluster cluster = live(place);
         assertThat(cluster.getSpec().volumeRetention()).isEqualTo(VolumeRetention.Delete);

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,7 @@ class SnapshotsApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         search.close();
     }
 
@@ -129,12 +132,17 @@ class SnapshotsApiServerTest extends OperatorTest {
         repository("backups", "deletionPolicy: Deregister");
         snapshot("first", "");
         patiently().until(() -> search.snapshots().size() == 1);
-        search.close();
+        search.unreachable.set(true);
         delete(get(SnapshotRepository.class, "backups"));
         delete(get(Snapshot.class, "first"));
-
-        patiently().until(() -> get(SnapshotRepository.class, "backups") == null);
-        patiently().until(() -> get(Snapshot.class, "first") == null);
+        Instant limit = clock.instant().plusSeconds(90);
+        patiently().pollInterval(Duration.ofSeconds(1)).until(() -> {
+            // A cleanup waits for its cluster for 20 seconds.
+            if (clock.instant().isBefore(limit)) {
+                clock.set(clock.instant().plusSeconds(20));
+            }
+            return get(SnapshotRepository.class, "backups") == null && get(Snapshot.class, "first") == null;
+        });
         assertThat(events("backups")).contains("LeftBehind");
     }
 
