@@ -23,13 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests to an Amazon domain, which checks their signatures as Amazon does. */
-@Execution(ExecutionMode.SAME_THREAD)
+@Isolated("it sets system properties, and requests for credentials have a fixed deadline")
 class AmazonDomainTest {
     private static final String REGION = "eu-central-1";
     private static final String ROLE = "arn:aws:iam::111122223333:role/migration";
@@ -86,7 +85,7 @@ class AmazonDomainTest {
     }
 
     private HttpData as(Authentication authentication) {
-        return new HttpData(
+        return TestClients.data(
                 Target.outside(BaseUrl.of("http://localhost:" + domain.port()), authentication, new Trust.Public()));
     }
 

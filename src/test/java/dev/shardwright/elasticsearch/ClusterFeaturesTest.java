@@ -1,7 +1,7 @@
 package dev.shardwright.elasticsearch;
 
+import static dev.shardwright.fakes.CpuTime.assertCpuTimeBelow;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.shardwright.elasticsearch.ClusterFeatures.DataNode;
 import java.time.Duration;
@@ -58,7 +58,7 @@ class ClusterFeaturesTest {
     void manyStarsInAFilterTakeNoTime() {
         DataNode node = new DataNode(List.of("data"), Map.of("box", "a".repeat(100)));
         ClusterFeatures cluster = new ClusterFeatures(List.of(node), Set.of(), Optional.empty(), Optional.empty());
-        assertTimeoutPreemptively(
+        assertCpuTimeBelow(
                 Duration.ofSeconds(2), () -> assertThat(cluster.canHold(Map.of("require.box", "*a".repeat(6) + "b")))
                         .isFalse());
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import static dev.shardwright.elasticsearch.TestClients.NO_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.Reply.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,18 @@ class HttpElasticsearchTest {
     private static final String PASSWORD = "s3cret-Pa55";
 
     private Optional<HttpElasticsearch> open = Optional.empty();
+    private int closedPort;
+
+    /** The first request of a run loads hundreds of classes. That must not count in the tests that measure time. */
+    @BeforeAll
+    static void loadClasses() throws IOException {
+        try (TestServer server = TestServer.plain().answers(200, Answers.VIEW);
+                HttpElasticsearch api = new HttpElasticsearch(target(server.endpoint("es")), NO_DEADLINE)) {
+            assertThat(api.view().asOptional()).isPresent();
+            server.answers(200, Answers.HEALTH);
+            assertThat(api.health().asOptional()).isPresent();
+        }
+    }
 
     @AfterEach
     void close() {
@@ -39,7 +52,7 @@ class HttpElasticsearchTest {
     @Test
     void asksByAddressInTheNameOfTheHost() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.HEALTH)) {
-            HttpElasticsearch api = open(BUDGET, server.endpoint("es-0.nodes.prod.svc"));
+            HttpElasticsearch api = open(NO_DEADLINE, server.endpoint("es-0.nodes.prod.svc"));
             assertThat(api.health().asOptional())
                     .contains(new ClusterHealth("search", ClusterHealth.Status.YELLOW, false, 5, 2, 11, 1, 2, 3, 1, 4));
             assertThat(server.requests()).singleElement().satisfies(request -> assertThat(request)
@@ -53,7 +66,7 @@ class HttpElasticsearchTest {
     void understandsView() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.VIEW)) {
             ClusterView view =
-                    open(BUDGET, server.endpoint("es")).view().asOptional().orElseThrow();
+                    open(NO_DEADLINE, server.endpoint("es")).view().asOptional().orElseThrow();
             assertThat(view.clusterUuid()).contains("h7bGq4kzQ3uXw1dZb0aBcD");
             assertThat(view.uuidCommitted()).isTrue();
             assertThat(view.masterNodeName()).contains("search-master-0");
@@ -65,7 +78,7 @@ class HttpElasticsearchTest {
             assertThat(view.votingExclusions()).containsExactly(new VotingExclusion("n3", "search-master-1"));
 
             server.answers(200, Answers.VIEW.replace("h7bGq4kzQ3uXw1dZb0aBcD", "_na_"));
-            assertThat(open(BUDGET, server.endpoint("es"))
+            assertThat(open(NO_DEADLINE, server.endpoint("es"))
                             .view()
                             .asOptional()
                             .orElseThrow()
@@ -90,7 +103,7 @@ class HttpElasticsearchTest {
     @Test
     void understandsVersions() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.VERSIONS)) {
-            assertThat(open(BUDGET, server.endpoint("es"))
+            assertThat(open(NO_DEADLINE, server.endpoint("es"))
                             .versions()
                             .asOptional()
                             .orElseThrow())
@@ -147,7 +160,7 @@ class HttpElasticsearchTest {
     void isNeverAnAnswer(int status, String body, Problem problem) throws Exception {
         try (TestServer server = TestServer.plain().answers(status, body)) {
             Failure<?> failure =
-                    failure(open(BUDGET, server.endpoint("es-0.svc")).health());
+                    failure(open(NO_DEADLINE, server.endpoint("es-0.svc")).health());
             assertThat(failure.problem()).isEqualTo(problem);
             assertThat(failure.message()).contains("es-0.svc", "127.0.0.1").hasSizeLessThanOrEqualTo(300);
             assertThat(failure.message()).doesNotContain(PASSWORD, "<html>", "\n");
@@ -176,7 +189,7 @@ class HttpElasticsearchTest {
     void viewThatLacksAPart(String part) throws Exception {
         try (TestServer server =
                 TestServer.plain().answers(200, Answers.VIEW.replace(part, part.replaceAll("[a-z]", "x")))) {
-            assertThat(failure(open(BUDGET, server.endpoint("es")).view()).problem())
+            assertThat(failure(open(NO_DEADLINE, server.endpoint("es")).view()).problem())
                     .isEqualTo(Problem.MALFORMED);
         }
     }
@@ -229,7 +242,8 @@ class HttpElasticsearchTest {
                 exchange.getResponseBody().write(megabyte);
             }
         })) {
-            Failure<?> failure = failure(open(BUDGET, server.endpoint("es")).health());
+            Failure<?> failure =
+                    failure(open(NO_DEADLINE, server.endpoint("es")).health());
             assertThat(failure.problem()).isEqualTo(Problem.MALFORMED);
             assertThat(failure.message()).contains("16 MiB");
         }
@@ -247,7 +261,7 @@ class HttpElasticsearchTest {
                 default -> TestServer.send(exchange, 404, DetailAnswers.error("x_exception", "x", 404));
             }
         })) {
-            HttpElasticsearch api = open(BUDGET, server.endpoint("es"));
+            HttpElasticsearch api = open(NO_DEADLINE, server.endpoint("es"));
             for (int i = 0; i < 3; i++) {
                 assertThat(api.health().asOptional()).isPresent();
                 assertThat(api.drain(Set.of("a")).asOptional()).isPresent();
@@ -263,7 +277,8 @@ class HttpElasticsearchTest {
         String many = Answers.HEALTH.replace(
                 "{\"cluster_name\"", "{\"x\":[0" + ",0".repeat(4_000_000) + "],\"cluster_name\"");
         try (TestServer server = TestServer.plain().answers(200, many)) {
-            Failure<?> failure = failure(open(BUDGET, server.endpoint("es")).health());
+            Failure<?> failure =
+                    failure(open(NO_DEADLINE, server.endpoint("es")).health());
             assertThat(failure.problem()).isEqualTo(Problem.MALFORMED);
             assertThat(failure.message()).contains("too many values");
         }
@@ -273,7 +288,7 @@ class HttpElasticsearchTest {
     void passesOverNodesThatCannotBeReached() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.HEALTH)) {
             Endpoint dead = refused();
-            HttpElasticsearch api = open(BUDGET, dead, refused(), server.endpoint("es"));
+            HttpElasticsearch api = open(NO_DEADLINE, dead, refused(), server.endpoint("es"));
             assertThat(api.health().asOptional()).isPresent();
 
             api.retarget(target(dead, refused(), refused(), server.endpoint("es")));
@@ -289,7 +304,7 @@ class HttpElasticsearchTest {
     void asksAnotherNodeAfterAFailure() throws Exception {
         try (TestServer sick = TestServer.plain().answers(500, "");
                 TestServer well = TestServer.plain().answers(200, Answers.HEALTH)) {
-            HttpElasticsearch api = open(BUDGET, sick.endpoint("a"), well.endpoint("b"));
+            HttpElasticsearch api = open(NO_DEADLINE, sick.endpoint("a"), well.endpoint("b"));
             assertThat(failure(api.health()).problem()).isEqualTo(Problem.SERVER_ERROR);
             assertThat(api.health().asOptional()).isPresent();
             assertThat(api.health().asOptional()).isPresent();
@@ -299,7 +314,7 @@ class HttpElasticsearchTest {
 
     @Test
     void noEndpoint() {
-        assertThat(failure(open(BUDGET).health()).problem()).isEqualTo(Problem.NO_ENDPOINT);
+        assertThat(failure(open(NO_DEADLINE).health()).problem()).isEqualTo(Problem.NO_ENDPOINT);
     }
 
     @Test
@@ -319,7 +334,7 @@ class HttpElasticsearchTest {
     @Test
     void followsNewCredentialsAndHidesThem() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.HEALTH)) {
-            HttpElasticsearch api = open(BUDGET, server.endpoint("es"));
+            HttpElasticsearch api = open(NO_DEADLINE, server.endpoint("es"));
             Target changed =
                     new Target(List.of(server.endpoint("es")), false, "op", "other", List.of(), Optional.empty());
             api.retarget(changed);
@@ -339,11 +354,9 @@ class HttpElasticsearchTest {
         return new Target(List.of(endpoints), false, "op", PASSWORD, List.of(), Optional.empty());
     }
 
-    private static Endpoint refused() throws IOException {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(TestServer.loopback());
-            return new Endpoint("gone", "127.0.0.1", socket.getLocalPort());
-        }
+    /** A port below those that the system assigns: a port that was free a moment ago may belong to another test by now. */
+    private Endpoint refused() {
+        return new Endpoint("gone", "127.0.0.1", ++closedPort);
     }
 
     private static Failure<?> failure(Reply<?> reply) {

@@ -95,7 +95,7 @@ class HttpElasticsearchTlsTest {
 
     @Test
     void retargetChangesTheTrust() {
-        try (HttpElasticsearch api = new HttpElasticsearch(target(HOST, List.of(STRANGER), Optional.empty()))) {
+        try (HttpElasticsearch api = TestClients.elasticsearch(target(HOST, List.of(STRANGER), Optional.empty()))) {
             assertThat(api.health().asOptional()).isEmpty();
             api.retarget(target(HOST, List.of(AUTHORITY), Optional.empty()));
             assertThat(api.health().asOptional()).isPresent();
@@ -109,7 +109,7 @@ class HttpElasticsearchTlsTest {
     @Test
     void serverThatSpeaksNoTls() throws Exception {
         try (RawServer plain = new RawServer(RawServer.says("HTTP/1.1 400 Bad Request\r\n\r\n"));
-                HttpElasticsearch api = new HttpElasticsearch(new Target(
+                HttpElasticsearch api = TestClients.elasticsearch(new Target(
                         List.of(plain.endpoint()),
                         true,
                         "op",
@@ -148,14 +148,14 @@ class HttpElasticsearchTlsTest {
     }
 
     private static void assertTrusted(Target target) {
-        try (HttpElasticsearch api = new HttpElasticsearch(target)) {
+        try (HttpElasticsearch api = TestClients.elasticsearch(target)) {
             assertThat(api.health()).isInstanceOf(Reply.Answer.class);
         }
     }
 
     private static void assertRefused(Target target) {
         int before = server.requests().size();
-        try (HttpElasticsearch api = new HttpElasticsearch(target)) {
+        try (HttpElasticsearch api = TestClients.elasticsearch(target)) {
             assertThat(problem(api.health())).isEqualTo(Problem.TLS);
         }
         assertThat(server.requests()).as("no credentials were sent").hasSize(before);

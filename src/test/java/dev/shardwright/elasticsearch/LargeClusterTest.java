@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A cluster of 60,000 copies of shards: its state alone is larger than any other answer may be. */
+@Isolated("it measures the heap, and its garbage collections stop all threads")
 class LargeClusterTest {
     private static final int INDICES = 30_000;
     private static final int NODES = 60;

@@ -18,7 +18,8 @@ abstract class OneDataServerTest {
     @BeforeEach
     void open() throws Exception {
         server = TestServer.plain();
-        api = new HttpData(new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()));
+        api = TestClients.data(
+                new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()));
     }
 
     @AfterEach

@@ -1,6 +1,5 @@
 package dev.shardwright.elasticsearch;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -14,9 +13,8 @@ abstract class OneServerTest {
     @BeforeEach
     void open() throws Exception {
         server = TestServer.plain();
-        api = new HttpElasticsearch(
-                new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()),
-                Duration.ofSeconds(5));
+        api = TestClients.elasticsearch(
+                new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()));
     }
 
     @AfterEach

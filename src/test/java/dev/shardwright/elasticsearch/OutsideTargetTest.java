@@ -85,7 +85,7 @@ class OutsideTargetTest {
         plain.answers(403, "{\"error\":{\"type\":\"security_exception\",\"reason\":\"" + header + "\"}}");
         Target target =
                 Target.outside(BaseUrl.of("http://localhost:" + port(plain)), authentication, new Trust.Public());
-        try (HttpData api = new HttpData(target)) {
+        try (HttpData api = TestClients.data(target)) {
             assertThat(target + " " + api.count("a") + api.identity()).doesNotContain(SECRET, "am9lOnMzY3JldC1QYTU1");
             plain.answers(400, "{\"error\":{\"type\":\"some_exception\",\"reason\":\"" + header + "\"}}");
             assertThat(api.count("a").asOptional())
@@ -168,7 +168,7 @@ class OutsideTargetTest {
     }
 
     private static HttpData open(String url, Authentication authentication, Trust trust) {
-        return new HttpData(Target.outside(BaseUrl.of(url), authentication, trust));
+        return TestClients.data(Target.outside(BaseUrl.of(url), authentication, trust));
     }
 
     private static String url(TestServer server) {

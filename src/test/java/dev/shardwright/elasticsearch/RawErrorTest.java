@@ -1,7 +1,7 @@
 package dev.shardwright.elasticsearch;
 
+import static dev.shardwright.fakes.CpuTime.assertCpuTimeBelow;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ class RawErrorTest {
         String text = begin + part.repeat(30_000);
         String amazon = "{\"Message\":\"" + text + "\"}";
         String reason = "{\"error\":{\"type\":\"repository_verification_exception\",\"reason\":\"" + text + "\"}}";
-        assertTimeoutPreemptively(Duration.ofSeconds(2), () -> {
+        assertCpuTimeBelow(Duration.ofSeconds(2), () -> {
             assertThat(ErrorResponse.of(RawError.of(500, amazon))).isEmpty();
             assertThat(ErrorResponse.of(RawError.of(500, reason))).isPresent();
         });

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -174,6 +176,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
+    @Execution(ExecutionMode.CONCURRENT)
     void hasItsOwnLimitOfTime(DataCall call) throws Exception {
         assertThat(Limits.STANDARD).isEqualTo(new Limits(Duration.ofSeconds(5), LONG));
         Limits limits = call.slow() ? new Limits(LONG, SHORT) : new Limits(SHORT, LONG);

@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.plan;
 
+import static dev.shardwright.fakes.CpuTime.assertCpuTimeBelow;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.Shards;
@@ -327,7 +327,7 @@ class DrainRulesTest {
     void filterWithManyWildcardsIsComparedQuickly() {
         Scene scene = scene().says(a -> a.attribute("es-data-0", "temp", "a".repeat(5000))
                 .indexSetting("logs", "require.temp", "*a".repeat(20) + "*b"));
-        assertTimeoutPreemptively(
+        assertCpuTimeBelow(
                 Duration.ofSeconds(5), () -> assertThat(scene.steps()).isEmpty());
     }
 

@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.plan;
 
+import static dev.shardwright.fakes.CpuTime.assertCpuTimeBelow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class NodeLossRuleTest {
@@ -23,7 +23,7 @@ class NodeLossRuleTest {
         var cluster = scene.wanted();
         var seen = scene.see();
         Plan plan = scene.plan();
-        Assertions.assertTimeout(Duration.ofSeconds(8), () -> assertThat(
+        assertCpuTimeBelow(Duration.ofSeconds(8), () -> assertThat(
                         NodeLossRule.poolsWithoutRoom(cluster, seen, plan, 0, Fixtures.NOW)
                                 .orElseThrow())
                 .isEmpty());

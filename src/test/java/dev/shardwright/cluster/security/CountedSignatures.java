@@ -6,11 +6,12 @@ import java.security.Security;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts the signatures that this Java makes and verifies while it is open. */
+/** Counts the signatures that this thread makes and verifies while it is open. Other tests use the provider, too. */
 final class CountedSignatures implements AutoCloseable {
     private static final String NAME = "CountedSignatures";
 
     private final AtomicInteger count = new AtomicInteger();
+    private final Thread owner = Thread.currentThread();
 
     CountedSignatures() {
         Provider real = List.of(Security.getProviders()).stream()
@@ -37,7 +38,9 @@ final class CountedSignatures implements AutoCloseable {
             putService(new Service(this, "Signature", "SHA256withECDSA", real.getClassName(), List.of(), null) {
                 @Override
                 public Object newInstance(Object parameter) throws NoSuchAlgorithmException {
-                    count.incrementAndGet();
+                    if (Thread.currentThread().equals(owner)) {
+                        count.incrementAndGet();
+                    }
                     return real.newInstance(parameter);
                 }
             });

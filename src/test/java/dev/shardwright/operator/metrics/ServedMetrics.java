@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.elasticsearch.Endpoint;
 import dev.shardwright.elasticsearch.HttpElasticsearch;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.TestClients;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.vertx.core.Vertx;
@@ -87,7 +88,7 @@ final class ServedMetrics implements AutoCloseable {
         elasticsearch.start();
         Endpoint node =
                 new Endpoint("es", "127.0.0.1", elasticsearch.getAddress().getPort());
-        connection = new HttpElasticsearch(
+        connection = TestClients.elasticsearch(
                 new Target(List.of(node), false, "operator", "secret", List.of(), Optional.empty()));
         MetricsEndpoint endpoint = new MetricsEndpoint();
         endpoint.serve(new FleetMetrics(

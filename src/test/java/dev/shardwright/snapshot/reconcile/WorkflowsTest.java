@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -145,8 +144,8 @@ class WorkflowsTest {
     void aFinishedResourceWithNewWorkIsStartedAgain() throws InterruptedException {
         for (int i = 0; i < 2; i++) {
             workflows.reconcile(restore, context, false, run -> work(() -> {}));
-            assertThat(log.poll(5, TimeUnit.SECONDS)).isEqualTo("begins");
-            assertThat(log.poll(5, TimeUnit.SECONDS)).isEqualTo("ended");
+            assertThat(log.take()).isEqualTo("begins");
+            assertThat(log.take()).isEqualTo("ended");
         }
     }
 

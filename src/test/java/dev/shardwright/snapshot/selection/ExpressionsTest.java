@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.selection;
 
+import static dev.shardwright.fakes.CpuTime.assertCpuTimeBelow;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +58,7 @@ class ExpressionsTest {
     @Test
     @DisplayName("E1 a pattern with many stars is matched at once")
     void manyStars() {
-        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> assertThat(
+        assertCpuTimeBelow(Duration.ofSeconds(5), () -> assertThat(
                         new Expressions(List.of("*a".repeat(400) + "*b")).mean("a".repeat(250), false))
                 .isFalse());
         assertThat(new Expressions(List.of("*a*b**")).mean("xaabb", false)).isTrue();
