@@ -269,10 +269,11 @@
             <exclude>dev/shardwright/e2e/**</exclude>
             <exclude>${test.excluded}</exclude>
           </excludes>
-          <!-- Classes and methods that say so run at the same time. They wait more than they compute, so there are more than cores. -->
+          <!-- All classes, and the methods that say so, run at the same time. They wait more than they compute, so there are more than cores. -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = 6
               junit.jupiter.execution.parallel.config.fixed.max-pool-size = 6
@@ -284,6 +285,8 @@
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             <!-- Each client of a test opens about twenty connections to the API server: small keys, which it does not refuse yet. -->
             <jdk.security.defaultKeySize>RSA:1024</jdk.security.defaultKeySize>
+            <!-- The HTTP server of the JDK sends headers and body separately: without this, an answer waits 40 ms for an ACK. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
           </systemPropertyVariables>
           <!-- The data of the API server's etcd need not outlive the tests. Both have memory enough to collect garbage seldom. -->
           <environmentVariables>
