@@ -140,12 +140,15 @@ public final class ApiServer {
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> client.authorization()
-                .v1()
-                .subjectAccessReview()
-                .create(review)
-                .getStatus()
-                .getAllowed());
+        await().dontCatchUncaughtExceptions()
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .until(() -> client.authorization()
+                        .v1()
+                        .subjectAccessReview()
+                        .create(review)
+                        .getStatus()
+                        .getAllowed());
     }
 
     /** The user name of a service account. */

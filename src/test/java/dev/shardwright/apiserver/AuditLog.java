@@ -42,7 +42,8 @@ public final class AuditLog {
     private void catchUp(long from) {
         String own = "/version?mark=" + marks.incrementAndGet() + ".";
         request.accept(own);
-        await().atMost(Duration.ofSeconds(30))
+        await().dontCatchUncaughtExceptions()
+                .atMost(Duration.ofSeconds(30))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> linesSince(from).stream().anyMatch(line -> line.contains(own)));

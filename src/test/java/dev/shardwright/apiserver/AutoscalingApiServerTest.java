@@ -3,11 +3,13 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.AutoscalingStatus;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Sizes live in the status of a real API server: they outlive the operator, and the spec is never written. */
+@Controllers(ElasticCluster.class)
 class AutoscalingApiServerTest extends OperatorTest {
     private static final String SPEC = """
             version: 8.19.21

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
@@ -38,6 +39,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What changes of a cluster write to a real API server. The test plays the controllers: none runs there. */
+@Controllers(ElasticCluster.class)
 class ChangesApiServerTest extends OperatorTest {
     private static final String EXTRA = "- {name: extra, replicas: 2, roles: [data], storage: {size: 1Gi}}\n";
     private static final String STORAGE_CLASS = "changes-that-grows";

@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** elastic/cloud-on-k8s #3990: a policy refuses every object without the label of a team. */
+@Controllers(ElasticCluster.class)
 class CompanyPoliciesTest extends OperatorTest {
     private static final String POLICY = """
             apiVersion: admissionregistration.k8s.io/v1

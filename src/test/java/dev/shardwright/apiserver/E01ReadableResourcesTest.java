@@ -110,7 +110,7 @@ class E01ReadableResourcesTest extends OperatorTest {
     @DisplayName("E1 an internal error in each kind: the status says so, and the others of the kind are reconciled")
     void internalErrors() {
         operator.close();
-        operator = new RunningOperator(operatorClient(), namespace, new FailingClock());
+        operator = new RunningOperator(operatorClient(), namespace, new FailingClock(), kind -> true);
         try {
             VALID.forEach((kind, spec) -> {
                 accepted(kind, "cursed", spec);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who deletes a scheduled snapshot from its repository, and who does not. */
 @DisplayName("E2 backups outlive their Kubernetes objects")
+@Controllers({SnapshotRepository.class, Snapshot.class, SnapshotSchedule.class})
 class E02BackupsApiServerTest extends BackupTest {
     private static final String UNINSTALL = "kubectl delete eskb,";
 

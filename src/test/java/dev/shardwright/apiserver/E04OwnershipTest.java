@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 
 /** An object with our labels or with one of our names is not ours for that. */
 @DisplayName("E4 ours is proven, not labelled")
+@Controllers(ElasticCluster.class)
 class E04OwnershipTest extends OperatorTest {
     private static final String EDITOR = "editor";
 

@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Volumes of another cluster are never used, and no node is stopped undrained. */
 @DisplayName("E5 volumes of other clusters, and nodes without a StatefulSet")
+@Controllers(ElasticCluster.class)
 class E05ForeignVolumesTest extends OperatorTest {
     private static final String SMALLER = SMALL.replace("replicas: 2", "replicas: 1");
 

@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * of the operator's objects may be both.
  */
 @DisplayName("E6 kept volumes survive GitOps")
+@Controllers(ElasticCluster.class)
 class E06KeptVolumesTest extends OperatorTest {
     @Test
     @DisplayName("E6 no object without an owner has the label by which Argo CD tracks")

@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.kubernetes.Labels;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Settings that the operator owns, in every way in which a user can set them, and the rest that it relies on in pods. */
 @DisplayName("E7 What the operator relies on cannot be overridden by accident")
+@Controllers(ElasticCluster.class)
 class E07OwnedSettingsTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
     private static final String FOUNDING = "cluster.initial_master_nodes";
@@ -124,8 +126,8 @@ class E07OwnedSettingsTest extends OperatorTest {
                         .startsWith("spec.nodePools[data].")
                         .contains(wrong.words());
             });
-            assertThat(children(name)).as(wrong.pool()).isEmpty();
         }
+        assertThat(childrenWith(Labels.CLUSTER)).isEmpty();
     }
 
     @Test

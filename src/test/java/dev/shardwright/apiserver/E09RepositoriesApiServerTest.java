@@ -3,6 +3,8 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import java.util.Map;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is registered in Elasticsearch under the name that a SnapshotRepository wants. */
 @DisplayName("E9 repositories that others registered are never replaced or removed")
+@Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, Migration.class})
 class E09RepositoriesApiServerTest extends BackupTest {
     private static final String DEREGISTER = "deletionPolicy: Deregister";
     private static final RepositoryInfo THEIRS =

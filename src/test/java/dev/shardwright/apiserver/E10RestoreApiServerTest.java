@@ -18,6 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Restores on a cluster outside, with a real API server. */
+@Controllers({SnapshotRepository.class, Snapshot.class, Restore.class})
 class E10RestoreApiServerTest extends BackupTest {
     private static final String REFRESH = "index.refresh_interval";
 

@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** What can't recover by itself says so. */
 @DisplayName("E12 masters that cannot elect one of them")
+@Controllers(ElasticCluster.class)
 class E12MastersLostTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
 

@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Manifests that people bring from other charts and operators. */
 @DisplayName("F1 podTemplate means what it says")
+@Controllers(ElasticCluster.class)
 class F01PodTemplateTest extends OperatorTest {
     private static final String POOL = """
             version: 8.19.21

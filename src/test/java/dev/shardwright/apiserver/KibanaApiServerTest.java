@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The life of a Kibana, with a real API server and a cluster outside. The test plays the controller of Deployments. */
+@Controllers({SnapshotRepository.class, Snapshot.class, Kibana.class, ElasticCluster.class})
 class KibanaApiServerTest extends OperatorTest {
     private static final String REPOSITORY =
             "external: {url: '%s', credentialsSecretName: login}\nfs: {location: /snap}";

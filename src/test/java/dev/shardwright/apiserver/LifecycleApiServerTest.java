@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.fakes.FakeIndex;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** IndexLifecycles on a real API server. */
+@Controllers({IndexLifecycle.class, ElasticCluster.class})
 class LifecycleApiServerTest extends OperatorTest {
     private static final String WITHOUT_SNAPSHOT = "rules: {deleteAfter: 1y}\nallowDeletionWithoutSnapshot: true\n";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Migrations between two clusters outside, with a real API server and an operator that is killed now and then. Restores are
  * not carried out: the target answers nobody once the place is registered there, and the test says how they ended.
  */
+@Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, Migration.class})
 class MigrationApiServerTest extends OperatorTest {
     private FakeSearch source;
     private FakeSearch target;

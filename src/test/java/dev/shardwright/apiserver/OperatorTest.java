@@ -7,6 +7,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.AuditLog.Call;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,7 +15,12 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -28,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
@@ -86,8 +93,13 @@ abstract class OperatorTest {
 
     /** From now on this one counts; one that runs already goes on. */
     void startOperator() {
-        operator = new RunningOperator(operatorClient(), namespace, clock);
+        operator = new RunningOperator(operatorClient(), namespace, clock, this::runsController);
         operators.add(operator);
+    }
+
+    private boolean runsController(Class<?> kind) {
+        Controllers only = getClass().getAnnotation(Controllers.class);
+        return only == null || List.of(only.value()).contains(kind);
     }
 
     /** What the operator works through: with all rights, unless a test says otherwise. */
@@ -118,6 +130,7 @@ abstract class OperatorTest {
 
     private <R extends HasMetadata> R retryOnConflict(R object, Function<Resource<R>, R> write) {
         return patiently()
+                .dontCatchUncaughtExceptions() // They can be those of any other test.
                 .ignoreExceptionsMatching(OperatorTest::isConflict)
                 .until(() -> write.apply(client.resource(client.resource(object).get())), Objects::nonNull);
     }
@@ -195,54 +208,26 @@ abstract class OperatorTest {
 
     /** All that the operator has made for a cluster. */
     List<HasMetadata> children(String cluster) {
+        return childrenWith(Labels.CLUSTER + "=" + cluster);
+    }
+
+    List<HasMetadata> childrenWith(String selector) {
         List<HasMetadata> all = new ArrayList<>();
-        String selector = Labels.CLUSTER;
-        all.addAll(client.serviceAccounts()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.secrets()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.configMaps()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.services()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.apps()
-                .statefulSets()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.apps()
-                .controllerRevisions()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.policy()
-                .v1()
-                .podDisruptionBudget()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.network()
-                .v1()
-                .networkPolicies()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
+        for (Class<? extends HasMetadata> kind : List.of(
+                ServiceAccount.class,
+                Secret.class,
+                ConfigMap.class,
+                Service.class,
+                StatefulSet.class,
+                ControllerRevision.class,
+                PodDisruptionBudget.class,
+                NetworkPolicy.class)) {
+            all.addAll(client.resources(kind)
+                    .inNamespace(namespace)
+                    .withLabelSelector(selector)
+                    .list()
+                    .getItems());
+        }
         return all;
     }
 
@@ -312,7 +297,15 @@ abstract class OperatorTest {
      * not tell: one that was under way already has not seen what a test has just done.
      */
     void catchUp() {
-        patiently().during(Duration.ofMillis(300)).until(this::isIdle);
+        AtomicReference<Map<String, Integer>> whenIdle = new AtomicReference<>();
+        patiently().during(Duration.ofMillis(300)).until(() -> {
+            // Comparing the caches takes a list of each kind, so it is repeated only if the operator has worked.
+            Map<String, Integer> reconciles = operator.reconciles();
+            if (operator.isWorking() || !reconciles.equals(whenIdle.get())) {
+                whenIdle.set(isIdle() ? reconciles : null);
+            }
+            return whenIdle.get() != null;
+        });
     }
 
     /** The same; then it writes nothing for two seconds, in which it looks again at what was not ready. */

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * The reconciler against a real API server. No controller runs there: StatefulSets make no pods, so every cluster stays in
  * its formation, which is enough to see what is written, and above all what is not.
  */
+@Controllers(ElasticCluster.class)
 class ReconcilerApiServerTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
 

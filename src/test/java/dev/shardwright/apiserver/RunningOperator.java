@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.source.informer.ManagedInformerEventSource;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +55,7 @@ final class RunningOperator implements AutoCloseable {
 
     private final KubernetesClient client;
     private final String namespace;
+    private final Predicate<Class<?>> kinds;
     private final InstantSource clock;
     private final ConnectionPool connections;
     private final ElasticClusterReconciler reconciler;
@@ -65,8 +68,13 @@ final class RunningOperator implements AutoCloseable {
     private final IndexLifecycleReconciler lifecycles;
     private final Operator operator;
 
-    /** With the rights of that client, which is closed with the operator. */
-    RunningOperator(KubernetesClient client, String namespace, InstantSource time) {
+    /**
+     * With the rights of that client, which is closed with the operator.
+     *
+     * @param kinds whether the controller of a kind runs
+     */
+    RunningOperator(KubernetesClient client, String namespace, InstantSource time, Predicate<Class<?>> kinds) {
+        this.kinds = kinds;
         this.client = client;
         this.namespace = namespace;
         this.clock = () -> {
@@ -113,15 +121,21 @@ final class RunningOperator implements AutoCloseable {
                         }
                     }
                 }));
-        operator.<ElasticCluster>register(reconciler, o -> o.settingNamespaces(namespace));
-        operator.<SnapshotRepository>register(repositories, o -> o.settingNamespaces(namespace));
-        operator.<Snapshot>register(snapshots, o -> o.settingNamespaces(namespace));
-        operator.<Restore>register(restores, o -> o.settingNamespaces(namespace));
-        operator.<SnapshotSchedule>register(schedules, o -> o.settingNamespaces(namespace));
-        operator.<Migration>register(migrations, o -> o.settingNamespaces(namespace));
-        operator.<Kibana>register(kibanas, o -> o.settingNamespaces(namespace));
-        operator.<IndexLifecycle>register(lifecycles, o -> o.settingNamespaces(namespace));
+        register(ElasticCluster.class, reconciler);
+        register(SnapshotRepository.class, repositories);
+        register(Snapshot.class, snapshots);
+        register(Restore.class, restores);
+        register(SnapshotSchedule.class, schedules);
+        register(Migration.class, migrations);
+        register(Kibana.class, kibanas);
+        register(IndexLifecycle.class, lifecycles);
         operator.start();
+    }
+
+    private <R extends HasMetadata> void register(Class<R> kind, Reconciler<R> controller) {
+        if (kinds.test(kind)) {
+            operator.<R>register(controller, o -> o.settingNamespaces(namespace));
+        }
     }
 
     /** The framework would end the process: the operator cannot go on without an informer. */

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A schedule of one hour of each night, with a real API server and a clock that the tests set. Nights count from the first one
  * after the test began.
  */
+@Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, SnapshotSchedule.class, ElasticCluster.class})
 class ScheduleApiServerTest extends OperatorTest {
     /** Hours away, whenever the test runs: no time of the schedule comes between its creation and its first night. */
     private final LocalDateTime first =
@@ -241,6 +242,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(becomes("Ready", "False Rejected").getMessage()).contains("quota");
 
         client.resourceQuotas().inNamespace(namespace).withName("none").delete();
+        clock.set(clock.instant().plusSeconds(30)); // The operator repeats a refused request after this time.
         patiently().pollInterval(Duration.ofSeconds(1)).until(() -> {
             wake();
             return runs().equals(List.of(run(0)));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Repositories and snapshots of a cluster outside, with a real API server and an operator that is killed now and then. */
+@Controllers({SnapshotRepository.class, Snapshot.class})
 class SnapshotsApiServerTest extends OperatorTest {
     private FakeSearch search;
 

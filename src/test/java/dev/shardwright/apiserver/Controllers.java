@@ -1,0 +1,13 @@
+package dev.shardwright.apiserver;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** The kinds whose controllers run in an {@link OperatorTest}. Without it, all run, and each start takes about 70 requests. */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@interface Controllers {
+    Class<?>[] value();
+}
