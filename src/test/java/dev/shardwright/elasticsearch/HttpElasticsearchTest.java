@@ -323,9 +323,9 @@ class HttpElasticsearchTest {
             HttpElasticsearch api = open(Duration.ofSeconds(30), server.endpoint());
             FutureTask<Reply<ClusterHealth>> asked = new FutureTask<>(api::health);
             Thread.ofVirtual().start(asked);
-            await().until(() -> server.connections() == 1);
+            await().dontCatchUncaughtExceptions().until(() -> server.connections() == 1);
             api.close();
-            await().atMost(Duration.ofSeconds(5)).until(asked::isDone);
+            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(5)).until(asked::isDone);
             assertThat(failure(asked.get()).problem()).isEqualTo(Problem.UNREACHABLE);
             assertThat(failure(api.health()).problem()).isEqualTo(Problem.UNREACHABLE);
         }

@@ -327,12 +327,13 @@ class ElasticsearchMonitorTest {
             for (int i = 0; i < 20; i++) {
                 real.watch(new ResourceID("good" + i, "ns"), TARGET, Interest.ACTIVE);
             }
-            await().atMost(Duration.ofSeconds(10)).until(() -> heard.size() == 20);
+            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(10)).until(() -> heard.size() == 20);
             Instant heardAll = clock.instant();
-            await().atMost(Duration.ofSeconds(10)).until(() -> heard.stream().allMatch(id -> real.facts(id)
-                    .known()
-                    .filter(known -> known.at().isAfter(heardAll))
-                    .isPresent()));
+            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(10)).until(() -> heard.stream()
+                    .allMatch(id -> real.facts(id)
+                            .known()
+                            .filter(known -> known.at().isAfter(heardAll))
+                            .isPresent()));
             assertThat(real.facts(new ResourceID("hangs", "ns"))).isEqualTo(ElasticsearchFacts.NONE);
         } finally {
             released.countDown();

@@ -82,7 +82,7 @@ class StatisticsCacheTest {
             }
             return answer();
         });
-        await().until(() -> cache.of(FLEET).size() == 999 && requests.get() == 1000);
+        await().dontCatchUncaughtExceptions().until(() -> cache.of(FLEET).size() == 999 && requests.get() == 1000);
         now = now.plusSeconds(60);
         assertThat(cache.of(FLEET)).as("the last ones").hasSize(999);
         assertThat(requests)
