@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ class SuppliedCertificateTest {
     private static final String CRT = LEAF.certificatePem();
     private static final String KEY = LEAF.privateKeyPem();
     private static final String CA = AUTHORITY.certificatePem();
+    private static KeyPair rsa;
 
     private record Case(String name, String crt, String key, String ca, Instant now, Flaw flaw) {
         @Override
@@ -40,7 +42,7 @@ class SuppliedCertificateTest {
     }
 
     static Stream<Case> table() throws GeneralSecurityException, IOException {
-        KeyPair rsa = rsa();
+
         KeyPair edwards = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         String encryptedPkcs8 = pkcs8(rsa).replace(" PRIVATE KEY", " ENCRYPTED PRIVATE KEY");
         String encryptedPkcs1 = traditional(rsa)
@@ -94,7 +96,7 @@ class SuppliedCertificateTest {
 
     @Test
     void takesTheKeyFormsThatElasticsearchTakes() throws Exception {
-        KeyPair rsa = rsa();
+
         KeyPair ec = Keys.generate();
         for (KeyPair keys : List.of(rsa, ec)) {
             String crt = CertificateBuilder.leaf(
@@ -114,10 +116,11 @@ class SuppliedCertificateTest {
         }
     }
 
-    private static KeyPair rsa() throws GeneralSecurityException {
+    @BeforeAll
+    static void createRsaKey() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
-        return generator.generateKeyPair();
+        rsa = generator.generateKeyPair();
     }
 
     private static String pkcs8(KeyPair keys) {

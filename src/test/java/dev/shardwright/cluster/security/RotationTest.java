@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,6 +138,7 @@ class RotationTest {
     /** Nodes read when they like, the operator's passes end anywhere, and what it knows is old or nothing. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("simulation")
     void nodesTrustEachOtherAtEveryMoment(int seed) {
         Random random = new Random(seed);
         store.specify("certificates: {rotationTrigger: a}");

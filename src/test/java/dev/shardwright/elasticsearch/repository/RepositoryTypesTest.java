@@ -14,12 +14,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RepositoryTypesTest {
+    private static String pem;
+
+    @BeforeAll
+    static void createKey() throws NoSuchAlgorithmException {
+        KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
+        keys.initialize(1024); // only its form matters
+        pem = "-----BEGIN PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder()
+                        .encodeToString(keys.generateKeyPair().getPrivate().getEncoded())
+                + "\n-----END PRIVATE KEY-----\n";
+    }
+
     private static final String ES = "clusterRef: {name: es}\n";
     private static final String OUTSIDE = "external: {url: 'https://search.example.org'}\n";
 
@@ -132,13 +145,8 @@ class RepositoryTypesTest {
     /** Elasticsearch does not start if it cannot read the key. */
     @ParameterizedTest
     @ValueSource(strings = {"", "type", "client_id", "client_email", "private_key_id", "private_key", "all", "json"})
-    void googleNeedsTheKeyOfAServiceAccount(String missing) throws JsonProcessingException, NoSuchAlgorithmException {
-        KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
-        keys.initialize(1024); // only its form matters
-        String pem = "-----BEGIN PRIVATE KEY-----\n"
-                + Base64.getMimeEncoder()
-                        .encodeToString(keys.generateKeyPair().getPrivate().getEncoded())
-                + "\n-----END PRIVATE KEY-----\n";
+    void googleNeedsTheKeyOfAServiceAccount(String missing) throws JsonProcessingException {
+
         Map<String, String> account = new TreeMap<>(Map.of(
                 "type", "service_account",
                 "client_id", "1",

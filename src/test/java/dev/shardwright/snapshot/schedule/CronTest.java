@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class CronTest {
 
     /** Whatever the expression, the zone and the time: the times are those that the fields name, each once. */
     @Test
+    @Tag("simulation")
     void timesAreThoseThatTheFieldsName() {
         Random random = new Random(20261122);
         List<String> zones = List.of(
