@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.cluster.resources.ConfigMaps;
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -37,7 +37,7 @@ class E07LostVolumeTest {
             "roles: [master], podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name: " + VARIABLE
                     + ", value: es-master-0}]}]}},");
 
-    private final World world = new World(new Chance(1), spec(SPEC), false, PassMaker.REAL, false);
+    private final World world = new World(new SeededRandom(1), spec(SPEC), false, ReconciliationFactory.REAL, false);
 
     @Test
     @DisplayName("E7 without this operator a second cluster forms")
@@ -116,7 +116,7 @@ class E07LostVolumeTest {
     }
 
     private void loseMaster() {
-        new Accidents(world).deletePod(master());
+        new FaultInjector(world).deletePod(master());
         world.volumes()
                 .lose(world.store()
                         .get(PersistentVolumeClaim.class, "data-es-master-0")

@@ -1,6 +1,6 @@
 package dev.shardwright.simulation;
 
-/** What befalls the world, for counting: a story of nothing but good weather proves little. */
+/** The injected faults, for counting: a story without any proves little. */
 public enum Fault {
     /** A call to Kubernetes failed, before or after its effect. */
     API_ERROR,

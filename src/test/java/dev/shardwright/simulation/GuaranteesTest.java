@@ -12,7 +12,7 @@ import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Volume;
 import dev.shardwright.simulation.elasticsearch.Volumes;
 import dev.shardwright.simulation.guarantee.ForeignThingsSurvive;
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,7 +36,7 @@ class GuaranteesTest {
             - {name: data, replicas: 3, roles: [data], storage: {size: 1Gi}}
             """;
 
-    private World world = settled(SPEC, false, PassMaker.REAL);
+    private World world = settled(SPEC, false, ReconciliationFactory.REAL);
 
     @Test
     void aMemberThatIsAsItShouldBeIsNotRestarted() {
@@ -45,7 +45,7 @@ class GuaranteesTest {
 
     @Test
     void elasticsearchIsToldOfARestart() {
-        world = settled(SPEC, true, PassMaker.REAL);
+        world = settled(SPEC, true, ReconciliationFactory.REAL);
         change("config: {a.b: 1}");
         assertBroken("RestartAnnounced", () -> restart("es-data-0"));
     }
@@ -263,7 +263,7 @@ class GuaranteesTest {
     @Test
     void nodesOfTwoZonesAreNotDownAtOnce() {
         String more = "placement: {zoneKey: topology.kubernetes.io/zone}\nupdate: {maxUnavailable: 2}\n";
-        world = settled(SPEC + more, false, PassMaker.REAL);
+        world = settled(SPEC + more, false, ReconciliationFactory.REAL);
         change(more + "config: {a.b: 1}");
         restart("es-data-0");
         String elsewhere = Stream.of("es-data-1", "es-data-2")
@@ -275,7 +275,7 @@ class GuaranteesTest {
 
     @Test
     void aNodeThatNothingHoldsBackIsDealtWith() {
-        world = settled(SPEC, false, PassMaker.without(Set.of(NodeRule.Paused)));
+        world = settled(SPEC, false, ReconciliationFactory.without(Set.of(NodeRule.Paused)));
         world.edit(Serialization.unmarshal(
                 SPEC.replace("data, replicas: 3", "data, replicas: 4") + "paused: true", ElasticClusterSpec.class));
         assertBroken("PlanSaysWhy", () -> pass(60_000));
@@ -294,13 +294,17 @@ class GuaranteesTest {
         assertBroken("PassEnds", () -> pass(10_000));
     }
 
-    private static World world(String spec, boolean knowsShutdowns, PassMaker maker) {
+    private static World world(String spec, boolean knowsShutdowns, ReconciliationFactory factory) {
         return new World(
-                new Chance(1), Serialization.unmarshal(spec, ElasticClusterSpec.class), knowsShutdowns, maker, false);
+                new SeededRandom(1),
+                Serialization.unmarshal(spec, ElasticClusterSpec.class),
+                knowsShutdowns,
+                factory,
+                false);
     }
 
-    private static World settled(String spec, boolean knowsShutdowns, PassMaker maker) {
-        World world = world(spec, knowsShutdowns, maker);
+    private static World settled(String spec, boolean knowsShutdowns, ReconciliationFactory factory) {
+        World world = world(spec, knowsShutdowns, factory);
         world.operator().start();
         for (int i = 0; i < 600 && !Convergence.lacks(world).isEmpty(); i++) {
             pass(world, 1_000);

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  * @param rule      the rule that is turned off
  * @param also      rules that prevent the same harm by themselves, and are turned off with it
  * @param guarantee which guarantee is broken then
- * @param tales     stories in which that happens
+ * @param storyIds     stories in which that happens
  */
-record Mutation(NodeRule rule, Set<NodeRule> also, String guarantee, List<Tale> tales) {
+record Mutation(NodeRule rule, Set<NodeRule> also, String guarantee, List<StoryId> storyIds) {
 
     /** As kept in mutation-seeds.txt; empty when the rule has no line. */
     static Optional<Mutation> kept(NodeRule rule) {
-        return KeptSeeds.lines("mutation-seeds.txt").stream()
+        return SeedFiles.lines("mutation-seeds.txt").stream()
                 .map(Mutation::of)
                 .filter(m -> m.rule == rule)
                 .findFirst();
@@ -34,14 +34,14 @@ record Mutation(NodeRule rule, Set<NodeRule> also, String guarantee, List<Tale> 
                 rules.getFirst(),
                 Set.copyOf(rules.subList(1, rules.size())),
                 words[1],
-                Stream.of(words).skip(2).map(Tale::of).toList());
+                Stream.of(words).skip(2).map(StoryId::of).toList());
     }
 
     /** Whether the story breaks the guarantee when the rule goes, and ends well with it: the others make no difference then. */
-    boolean isShownBy(Tale tale) {
-        return tale.breaks(off()).filter(guarantee::equals).isPresent()
-                && tale.endsWell()
-                && (also.isEmpty() || tale.breaks(also).isEmpty());
+    boolean isShownBy(StoryId storyId) {
+        return storyId.breaks(off()).filter(guarantee::equals).isPresent()
+                && storyId.endsWell()
+                && (also.isEmpty() || storyId.breaks(also).isEmpty());
     }
 
     private Set<NodeRule> off() {

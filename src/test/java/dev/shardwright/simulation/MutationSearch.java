@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Looks for the stories of mutation-seeds.txt: {@code make mutations}. No part of the tests. */
-@ExtendWith(QuietOperator.class)
+@ExtendWith(NoOperatorLog.class)
 class MutationSearch {
     private static final String NOTHING = " # no story found";
-    private static final int LUCK = 20;
+    private static final int SEEDS = 20;
 
     @Test
     @DisplayName("every rule has a story that fails without it")
@@ -36,14 +36,15 @@ class MutationSearch {
 
     /** The first story that shows what a rule is for, as a line of the file. */
     private static Optional<String> shown(NodeRule rule, long first, long runs) {
-        Stream<Tale> directed = Stream.of(DirectedStory.values())
-                .flatMap(story -> LongStream.rangeClosed(1, LUCK).mapToObj(luck -> new Tale(Optional.of(story), luck)));
-        Stream<Tale> others = LongStream.range(first, first + runs).mapToObj(seed -> new Tale(Optional.empty(), seed));
-        return Stream.concat(directed, others)
-                .flatMap(tale -> tale
+        Stream<StoryId> scripted = Stream.of(ScriptedStory.values()).flatMap(story -> LongStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> new StoryId(Optional.of(story), seed)));
+        Stream<StoryId> others =
+                LongStream.range(first, first + runs).mapToObj(seed -> new StoryId(Optional.empty(), seed));
+        return Stream.concat(scripted, others)
+                .flatMap(storyId -> storyId
                         .breaks(Set.of(rule))
-                        .filter(guarantee -> tale.endsWell())
-                        .map(guarantee -> rule + " " + guarantee + " " + tale)
+                        .filter(guarantee -> storyId.endsWell())
+                        .map(guarantee -> rule + " " + guarantee + " " + storyId)
                         .stream())
                 .findFirst();
     }

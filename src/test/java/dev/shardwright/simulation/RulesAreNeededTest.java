@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The simulation can fail: with a rule turned off, a guarantee breaks in a story that ends well with it. The stories are kept
  * in mutation-seeds.txt; {@code make mutations} finds others when stories or guarantees have changed.
  */
-@ExtendWith(QuietOperator.class)
+@ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class RulesAreNeededTest {
@@ -27,7 +27,7 @@ class RulesAreNeededTest {
     void aGuaranteeBreaks(NodeRule rule) {
         Optional<Mutation> kept = Mutation.kept(rule);
         assertThat(kept).as("a line of mutation-seeds.txt for %s", rule).isPresent();
-        assertThat(kept.get().tales())
+        assertThat(kept.get().storyIds())
                 .as("stories that go wrong without %s; make mutations finds others", rule)
                 .anyMatch(kept.get()::isShownBy);
     }

@@ -2,10 +2,10 @@ package dev.shardwright.simulation;
 
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.guarantee.ForeignThingsSurvive;
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
+import dev.shardwright.simulation.story.FaultRates;
 import dev.shardwright.simulation.story.Story;
 import dev.shardwright.simulation.story.User;
-import dev.shardwright.simulation.story.Weather;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -16,25 +16,25 @@ import java.util.Optional;
 public final class Simulation {
     private static final long PATIENCE = 360_000;
     private static final int ARRIVALS = 30_000;
-    private static final int ACCIDENTS = 60_000;
+    private static final int INJECTED_FAULTS = 60_000;
     /** Per cent of changes during which somebody deletes a StatefulSet and leaves its pods behind. */
     private static final int ORPHANS = 10;
 
     private final World world;
-    private final Stage stage;
-    private final Accidents accidents;
-    private final Chance chance;
-    private final Chance orphans;
+    private final EventLoop loop;
+    private final FaultInjector injector;
+    private final SeededRandom random;
+    private final SeededRandom orphans;
     private final Story story;
 
-    private Simulation(long seed, Story story, PassMaker maker, boolean traced) {
-        this.chance = new Chance(seed ^ 0x5eed);
-        // Luck of its own: the other accidents of a seed stay the same.
-        this.orphans = new Chance(seed ^ 0x0fa4);
+    private Simulation(long seed, Story story, ReconciliationFactory factory, boolean traced) {
+        this.random = new SeededRandom(seed ^ 0x5eed);
+        // Separate random numbers: the other faults of a seed stay the same.
+        this.orphans = new SeededRandom(seed ^ 0x0fa4);
         this.story = story;
-        this.world = new World(chance.apart(), story.first(), chance.percent(60), maker, traced);
-        this.stage = new Stage(world);
-        this.accidents = new Accidents(world);
+        this.world = new World(random.apart(), story.first(), random.percent(60), factory, traced);
+        this.loop = new EventLoop(world);
+        this.injector = new FaultInjector(world);
     }
 
     /**
@@ -56,23 +56,23 @@ public final class Simulation {
         }
     }
 
-    /** Tells a story with the luck of a seed. */
-    public static Ending run(long seed, Story story, PassMaker maker, boolean traced) {
-        Simulation simulation = new Simulation(seed, story, maker, traced);
+    /** Tells a story with the random numbers of a seed. */
+    public static Ending run(long seed, Story story, ReconciliationFactory factory, boolean traced) {
+        Simulation simulation = new Simulation(seed, story, factory, traced);
         return Ending.of(simulation.world, simulation::tell);
     }
 
     private void tell() {
         world.trace().say("user", "applies ", story.first().nodePools());
         world.operator().start();
-        world.clock().after(chance.between(0, ARRIVALS), this::indices);
+        world.clock().after(random.between(0, ARRIVALS), this::indices);
         for (Story.Chapter chapter : story.chapters()) {
             if (chapter.patient()) {
-                stage.until(PATIENCE);
+                loop.until(PATIENCE);
             }
-            stage.pass(chapter.pause());
-            become(chapter.weather());
-            world.trace().say("user", chapter.what(), ", weather ", chapter.weather());
+            loop.pass(chapter.pause());
+            become(chapter.faultRates());
+            world.trace().say("user", chapter.what(), ", faultRates ", chapter.faultRates());
             world.trace().count(chapter.edit());
             world.edit(chapter.spec());
             if (orphans.percent(ORPHANS)) {
@@ -80,13 +80,13 @@ public final class Simulation {
             }
         }
         // Until everything that was to befall the world has befallen it.
-        stage.pass(story.isCalm() ? ARRIVALS : ACCIDENTS);
-        stage.end();
+        loop.pass(story.isCalm() ? ARRIVALS : INJECTED_FAULTS);
+        loop.end();
     }
 
     /** A user's indices, and an administrator's settings. */
     private void indices() {
-        int count = chance.between(1, 3);
+        int count = random.between(1, 3);
         // What the operator read a moment ago cannot know of them.
         world.disturb(User.NEWS);
         for (int i = 0; i < count; i++) {
@@ -94,38 +94,38 @@ public final class Simulation {
                     .routing()
                     .create(new Index(
                             "index-" + i,
-                            chance.between(1, 2),
-                            chance.between(0, 2),
-                            chance.percent(20),
+                            random.between(1, 2),
+                            random.between(0, 2),
+                            random.percent(20),
                             7_172_999,
-                            chance.between(1, 60) * 1_000_000L,
+                            random.between(1, 60) * 1_000_000L,
                             Map.of()));
         }
-        if (chance.percent(30)) {
+        if (random.percent(30)) {
             world.elasticsearch().routing().allocation().settings().put("exclude._name", ForeignThingsSurvive.STRANGER);
         }
-        if (chance.percent(30)) {
+        if (random.percent(30)) {
             world.elasticsearch().votes().excludeStranger(ForeignThingsSurvive.STRANGER);
         }
     }
 
-    private void become(Weather weather) {
-        stage.become(weather);
-        for (int i = 0; i < weather.lostHosts(); i++) {
-            world.clock().after(chance.between(0, ACCIDENTS), this::loseHost);
+    private void become(FaultRates faultRates) {
+        loop.become(faultRates);
+        for (int i = 0; i < faultRates.lostHosts(); i++) {
+            world.clock().after(random.between(0, INJECTED_FAULTS), this::loseHost);
         }
-        for (int i = 0; i < weather.deletedPods(); i++) {
-            world.clock().after(chance.between(0, ACCIDENTS), this::deletePod);
+        for (int i = 0; i < faultRates.deletedPods(); i++) {
+            world.clock().after(random.between(0, INJECTED_FAULTS), this::deletePod);
         }
     }
 
     private void loseHost() {
-        String host = chance.pick(List.copyOf(world.hosts().zones().keySet()));
+        String host = random.pick(List.copyOf(world.hosts().zones().keySet()));
         if (world.hosts().isUp(host)) {
-            accidents.loseHost(host);
-            world.clock().after(chance.between(20_000, 400_000), () -> {
+            injector.loseHost(host);
+            world.clock().after(random.between(20_000, 400_000), () -> {
                 if (!world.hosts().isUp(host)) {
-                    accidents.bringBack(host);
+                    injector.bringBack(host);
                 }
             });
         }
@@ -138,7 +138,7 @@ public final class Simulation {
             if (orphans.percent(50)) {
                 world.operator().crash();
             }
-            accidents.orphanPods(orphans.pick(sets));
+            injector.orphanPods(orphans.pick(sets));
         }
     }
 
@@ -148,7 +148,7 @@ public final class Simulation {
                 .filter(pod -> !pod.getMetadata().getOwnerReferences().isEmpty())
                 .toList();
         if (!pods.isEmpty()) {
-            accidents.deletePod(chance.pick(pods));
+            injector.deletePod(random.pick(pods));
         }
     }
 }

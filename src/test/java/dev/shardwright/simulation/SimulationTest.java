@@ -3,7 +3,7 @@ package dev.shardwright.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.Edit;
 import dev.shardwright.simulation.story.Story;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The real pass in a simulated world, many times over. {@code -Dsimulation.seed=7} tells the story of one seed,
  * {@code -Dsimulation.runs=100000} so many from there.
  */
-@ExtendWith(QuietOperator.class)
+@ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
@@ -47,12 +47,12 @@ class SimulationTest {
     @Test
     @DisplayName("seeds that once found a bug do not find it again, told at length or in brief")
     void regressionSeeds() {
-        check(regressions(), seed -> Story.any(new Chance(seed)));
-        check(regressions(), seed -> Story.brief(new Chance(seed)));
+        check(regressions(), seed -> Story.any(new SeededRandom(seed)));
+        check(regressions(), seed -> Story.brief(new SeededRandom(seed)));
     }
 
     private static LongStream regressions() {
-        return KeptSeeds.lines("regression-seeds.txt").stream().mapToLong(Long::parseLong);
+        return SeedFiles.lines("regression-seeds.txt").stream().mapToLong(Long::parseLong);
     }
 
     /** Returns how often each change and each fault has occurred. */
@@ -60,13 +60,15 @@ class SimulationTest {
         Map<Enum<?>, Integer> happened = new ConcurrentHashMap<>();
         Optional<Long> failed = seeds.parallel()
                 .filter(seed -> {
-                    Simulation.Ending ending = Simulation.run(seed, stories.apply(seed), PassMaker.REAL, false);
+                    Simulation.Ending ending =
+                            Simulation.run(seed, stories.apply(seed), ReconciliationFactory.REAL, false);
                     ending.world().trace().counts().forEach((what, count) -> happened.merge(what, count, Integer::sum));
                     return ending.failure().isPresent();
                 })
                 .boxed()
                 .findFirst();
-        failed.ifPresent(seed -> fail(Shrunk.of(seed, stories.apply(seed)).toString()));
+        failed.ifPresent(
+                seed -> fail(MinimizedStory.of(seed, stories.apply(seed)).toString()));
         return happened;
     }
 }

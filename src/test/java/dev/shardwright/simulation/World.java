@@ -15,7 +15,7 @@ import dev.shardwright.simulation.kubernetes.ObjectStore;
 import dev.shardwright.simulation.kubernetes.SimKubernetes;
 import dev.shardwright.simulation.kubernetes.StatefulSetController;
 import dev.shardwright.simulation.kubernetes.VolumeResizer;
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.operator.SimOperator;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -51,22 +51,27 @@ public final class World {
     private static final long SEEN = 6_000;
 
     /** A world in which nobody has applied anything but the resource. */
-    public World(Chance chance, ElasticClusterSpec spec, boolean knowsShutdowns, PassMaker maker, boolean traced) {
+    public World(
+            SeededRandom random,
+            ElasticClusterSpec spec,
+            boolean knowsShutdowns,
+            ReconciliationFactory factory,
+            boolean traced) {
         trace = new Trace(clock, traced);
-        interruptions = new Interruptions(chance.apart(), trace);
+        interruptions = new Interruptions(random.apart(), trace);
         resource = new SimResource(spec);
-        elasticsearch = new SimElasticsearch(clock, chance.apart(), trace);
-        api = new SimApi(clock, chance.apart(), trace, elasticsearch, SimResource.NAME, knowsShutdowns);
-        deletions = new Deletions(clock, chance.apart(), store);
-        new StatefulSetController(clock, chance.apart(), store, deletions);
-        new VolumeResizer(clock, chance.apart(), store);
-        kubelets = new Kubelets(clock, chance.apart(), trace, store, hosts, volumes, elasticsearch);
+        elasticsearch = new SimElasticsearch(clock, random.apart(), trace);
+        api = new SimApi(clock, random.apart(), trace, elasticsearch, SimResource.NAME, knowsShutdowns);
+        deletions = new Deletions(clock, random.apart(), store);
+        new StatefulSetController(clock, random.apart(), store, deletions);
+        new VolumeResizer(clock, random.apart(), store);
+        kubelets = new Kubelets(clock, random.apart(), trace, store, hosts, volumes, elasticsearch);
         writer = new Writer(clock, elasticsearch, volumes);
         guarantees = new Guarantees(this);
         kubernetes = new SimKubernetes(store, deletions, interruptions, guarantees, trace);
         operator = new SimOperator(
                 clock,
-                chance.apart(),
+                random.apart(),
                 trace,
                 store,
                 kubernetes,
@@ -74,7 +79,7 @@ public final class World {
                 api,
                 hosts,
                 resource,
-                maker,
+                factory,
                 guarantees::passed);
         store.watch((kind, object, gone) -> {
             if (object instanceof PersistentVolumeClaim claim) {

@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.elasticsearch;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 
 /** How a cluster comes to be: who was told the first masters' names, never was in a cluster, and finds more than half of them, forms one. */
 final class Formation {
-    private final Chance chance;
+    private final SeededRandom random;
     private final List<String> identities = new ArrayList<>();
 
-    Formation(Chance chance) {
-        this.chance = chance;
+    Formation(SeededRandom random) {
+        this.random = random;
     }
 
     /**
@@ -45,7 +45,7 @@ final class Formation {
                     && found.contains(node)
                     && found.size() * 2 > node.initialMasters().size();
             if (forms) {
-                identities.add(chance.identity());
+                identities.add(random.identity());
                 found.forEach(n -> n.volume().belongsTo(identities.getLast()));
                 return Optional.of(new Formed(node, voters(node, found)));
             }

@@ -2,7 +2,7 @@ package dev.shardwright.simulation.elasticsearch;
 
 import dev.shardwright.elasticsearch.ShardCopy.State;
 import dev.shardwright.elasticsearch.Shutdowns;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public final class Routing {
     private static final int SLOWER = 15;
 
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private final SimElasticsearch cluster;
     private final Allocation allocation = new Allocation();
@@ -32,9 +32,9 @@ public final class Routing {
     private final Map<String, Shutdowns.Entry> shutdowns = new LinkedHashMap<>(); // by node id
     private int allocations;
 
-    Routing(VirtualClock clock, Chance chance, Trace trace, SimElasticsearch cluster) {
+    Routing(VirtualClock clock, SeededRandom random, Trace trace, SimElasticsearch cluster) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.trace = trace;
         this.cluster = cluster;
     }
@@ -275,8 +275,8 @@ public final class Routing {
     /** Unless something else happens to the copy first, or one of its nodes dies. */
     private void later(Copy copy, int first, int last, Runnable done) {
         int round = copy.round();
-        int slower = chance.percent(SLOW) ? SLOWER : 1;
-        clock.after((long) slower * chance.between(first, last), () -> {
+        int slower = random.percent(SLOW) ? SLOWER : 1;
+        clock.after((long) slower * random.between(first, last), () -> {
             boolean alive = copy.node().filter(cluster::isAlive).isPresent()
                     && copy.target().filter(t -> !cluster.isAlive(t)).isEmpty();
             if (copy.round() == round && alive) {

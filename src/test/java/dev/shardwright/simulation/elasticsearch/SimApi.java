@@ -14,8 +14,8 @@ import dev.shardwright.elasticsearch.Problem;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
-import dev.shardwright.simulation.Chance;
 import dev.shardwright.simulation.Fault;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class SimApi implements ElasticsearchApi {
     private static final List<Problem> PROBLEMS = List.of(Problem.values());
 
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private final SimElasticsearch cluster;
     private final Answers answers;
@@ -59,12 +59,12 @@ public final class SimApi implements ElasticsearchApi {
     /** The door to a cluster; whether its version has the node-shutdown API. */
     public SimApi(
             VirtualClock clock,
-            Chance chance,
+            SeededRandom random,
             Trace trace,
             SimElasticsearch cluster,
             String clusterName,
             boolean knowsShutdowns) {
-        this.chance = chance;
+        this.random = random;
         this.trace = trace;
         this.cluster = cluster;
         this.answers = new Answers(clock, cluster, clusterName);
@@ -208,7 +208,7 @@ public final class SimApi implements ElasticsearchApi {
         boolean done = change.getAsBoolean();
         cluster.touched();
         trace.say("operator", what, done ? "" : ": refused");
-        if (chance.percent(failures)) {
+        if (random.percent(failures)) {
             trace.count(Fault.LOST_ANSWER);
             return new Reply.Failure<>(Problem.TIMED_OUT, "simulated, and the change took place");
         }
@@ -219,9 +219,9 @@ public final class SimApi implements ElasticsearchApi {
         if (endpoints.isEmpty()) {
             return Optional.of(Problem.NO_ENDPOINT);
         }
-        if (chance.percent(failures)) {
+        if (random.percent(failures)) {
             trace.count(Fault.FAILED_REQUEST);
-            return Optional.of(chance.pick(PROBLEMS));
+            return Optional.of(random.pick(PROBLEMS));
         }
         Stream<EsNode> reached = endpoints.stream().flatMap(e -> cluster.process(e).stream());
         return reached.findFirst()
@@ -232,7 +232,7 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     private <T> List<T> withGaps(List<T> all) {
-        if (all.isEmpty() || !chance.percent(gaps)) {
+        if (all.isEmpty() || !random.percent(gaps)) {
             return all;
         }
         trace.count(Fault.GAP);

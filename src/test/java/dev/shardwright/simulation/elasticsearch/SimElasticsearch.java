@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.elasticsearch;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class SimElasticsearch {
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private final Votes votes = new Votes();
     private final Routing routing;
@@ -35,12 +35,12 @@ public final class SimElasticsearch {
     private long version;
 
     /** No process yet. */
-    public SimElasticsearch(VirtualClock clock, Chance chance, Trace trace) {
+    public SimElasticsearch(VirtualClock clock, SeededRandom random, Trace trace) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.trace = trace;
-        this.formation = new Formation(chance.apart());
-        this.routing = new Routing(clock, chance.apart(), trace, this);
+        this.formation = new Formation(random.apart());
+        this.routing = new Routing(clock, random.apart(), trace, this);
     }
 
     /** Tells somebody when a process becomes ready, or is no longer. */
@@ -61,12 +61,12 @@ public final class SimElasticsearch {
 
     /** A process ends and says good-bye: the others notice soon. */
     public void stop(EsNode node) {
-        end(node, chance.between(50, 900));
+        end(node, random.between(50, 900));
     }
 
     /** A process is gone without a word. */
     public void vanish(EsNode node) {
-        end(node, chance.between(8_000, 30_000));
+        end(node, random.between(8_000, 30_000));
     }
 
     private void end(EsNode node, int noticed) {
@@ -85,7 +85,7 @@ public final class SimElasticsearch {
     private void soon(int first, int last) {
         if (!coordinating) {
             coordinating = true;
-            clock.after(chance.between(first, last), this::coordinate);
+            clock.after(random.between(first, last), this::coordinate);
         }
     }
 
@@ -124,7 +124,7 @@ public final class SimElasticsearch {
                 .filter(n -> votes.isMajority(ids(voters(n))))
                 .toList();
         if (!candidates.isEmpty()) {
-            master = Optional.of(chance.pick(candidates));
+            master = Optional.of(random.pick(candidates));
             trace.say("elasticsearch", master.get(), " is elected by ", votes.config());
             members.stream().filter(m -> !alive.contains(m)).forEach(missed::add);
             soon(200, 800);

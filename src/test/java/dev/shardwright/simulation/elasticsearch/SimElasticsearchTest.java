@@ -3,7 +3,7 @@ package dev.shardwright.simulation.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ class SimElasticsearchTest {
     private static final long GIB = 1L << 30;
 
     private final VirtualClock clock = new VirtualClock();
-    private final SimElasticsearch cluster = new SimElasticsearch(clock, new Chance(1), new Trace(clock, false));
+    private final SimElasticsearch cluster = new SimElasticsearch(clock, new SeededRandom(1), new Trace(clock, false));
     private final Map<String, Volume> volumes = new LinkedHashMap<>();
 
     @Test

@@ -55,7 +55,7 @@ final class ReplacedBeforeLeaving implements Guarantee {
                                     .filter(p -> world.member(p.name()).isEmpty()))
                     .filter(n -> n.serves(role) && !leaving.contains(n.name()))
                     .count();
-            int wanted = Wanted.of(spec, role);
+            int wanted = DesiredNodes.of(spec, role);
             if (left < wanted - fewer) {
                 throw broken(node, " begins to leave, and ", left, " of ", wanted, " are there for the role ", role);
             }

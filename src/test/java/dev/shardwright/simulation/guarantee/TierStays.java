@@ -25,8 +25,8 @@ final class TierStays implements Guarantee {
 
     private void check(World world, EsNode node) {
         for (String role : node.roles()) {
-            boolean several =
-                    !OTHERS.contains(role) && Wanted.of(world.resource().live().getSpec(), role) > 1;
+            boolean several = !OTHERS.contains(role)
+                    && DesiredNodes.of(world.resource().live().getSpec(), role) > 1;
             boolean another = world.elasticsearch().liveMembers().stream()
                     .anyMatch(n -> !n.equals(node)
                             && n.serves(role)

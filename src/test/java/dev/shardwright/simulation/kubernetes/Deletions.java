@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -11,13 +11,13 @@ import java.util.List;
 /** How objects go: pods when their processes have ended, claims when no pod uses them, StatefulSets with their pods or without. */
 public final class Deletions {
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final ObjectStore store;
 
     /** Deletes from the store. */
-    public Deletions(VirtualClock clock, Chance chance, ObjectStore store) {
+    public Deletions(VirtualClock clock, SeededRandom random, ObjectStore store) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.store = store;
         store.watch((kind, object, gone) -> {
             if (gone && kind == Pod.class) {
@@ -61,13 +61,13 @@ public final class Deletions {
 
     private void collect(StatefulSet set) {
         store.remove(set);
-        clock.after(chance.between(10, 2_000), () -> pods(set)
+        clock.after(random.between(10, 2_000), () -> pods(set)
                 .forEach(p -> store.current(p).ifPresent(this::terminate)));
     }
 
     private void orphan(StatefulSet set) {
         mark(set);
-        clock.after(chance.between(10, 2_000), () -> {
+        clock.after(random.between(10, 2_000), () -> {
             pods(set)
                     .forEach(pod -> store.update(pod, p -> p.getMetadata()
                             .setOwnerReferences(p.getMetadata().getOwnerReferences().stream()

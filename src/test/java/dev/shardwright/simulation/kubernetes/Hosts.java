@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ public final class Hosts {
         }
     }
 
-    /** Zone of each host, in the order of the hosts: who picks one by luck gets the same one in every process. */
+    /** Zone of each host, in the order of the hosts: who picks one at random gets the same one in every process. */
     public Map<String, String> zones() {
         return Collections.unmodifiableMap(zones);
     }
@@ -49,7 +49,7 @@ public final class Hosts {
     }
 
     /** The host for a pod: one with the fewest pods; none for a pod that asks for what no host has. */
-    Optional<String> place(Pod pod, List<Pod> others, Chance chance) {
+    Optional<String> place(Pod pod, List<Pod> others, SeededRandom random) {
         Map<String, String> selector = pod.getSpec().getNodeSelector();
         if (selector != null && !selector.isEmpty()) {
             return Optional.empty();
@@ -57,7 +57,7 @@ public final class Hosts {
         List<String> up = zones.keySet().stream().filter(this::isUp).toList();
         long fewest = up.stream().mapToLong(h -> pods(h, others)).min().orElse(0);
         List<String> best = up.stream().filter(h -> pods(h, others) == fewest).toList();
-        return best.isEmpty() ? Optional.empty() : Optional.of(chance.pick(best));
+        return best.isEmpty() ? Optional.empty() : Optional.of(random.pick(best));
     }
 
     private static long pods(String host, List<Pod> pods) {

@@ -3,7 +3,7 @@ package dev.shardwright.simulation.kubernetes;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Children;
 import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayDeque;
@@ -21,7 +21,7 @@ import java.util.Queue;
  */
 public final class Informers implements Children {
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Runnable onChange;
     private final Map<Class<?>, Cache> caches = new HashMap<>();
     private int slowest = 200;
@@ -59,12 +59,12 @@ public final class Informers implements Children {
     /** Fresh lists of all that is there, then by watches. */
     public Informers(
             VirtualClock clock,
-            Chance chance,
+            SeededRandom random,
             ObjectStore store,
             List<Class<? extends HasMetadata>> kinds,
             Runnable onChange) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.onChange = onChange;
         for (Class<? extends HasMetadata> kind : kinds) {
             Cache cache = new Cache();
@@ -93,7 +93,7 @@ public final class Informers implements Children {
         }
         cache.coming.add(new Event(object, gone));
         if (cache.coming.size() == 1) {
-            clock.after(chance.between(1, slowest), () -> {
+            clock.after(random.between(1, slowest), () -> {
                 if (running) {
                     cache.receive();
                 }

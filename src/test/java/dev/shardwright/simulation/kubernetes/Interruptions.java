@@ -1,19 +1,19 @@
 package dev.shardwright.simulation.kubernetes;
 
-import dev.shardwright.simulation.Chance;
 import dev.shardwright.simulation.Fault;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 
 /** What can break into an effect of the operator: the API's errors, before or after the write took place, and its own death. */
 public final class Interruptions {
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private int errors;
     private int crashes;
 
     /** None at first. */
-    public Interruptions(Chance chance, Trace trace) {
-        this.chance = chance;
+    public Interruptions(SeededRandom random, Trace trace) {
+        this.random = random;
         this.trace = trace;
     }
 
@@ -44,7 +44,7 @@ public final class Interruptions {
 
     /** Between two effects, where there is no API that could fail. */
     public void between(String effect) {
-        if (chance.percent(crashes)) {
+        if (random.percent(crashes)) {
             trace.count(Fault.CRASH);
             trace.say("operator", "CRASHES at: ", effect);
             throw new OperatorCrash(effect);
@@ -53,8 +53,8 @@ public final class Interruptions {
 
     private void interrupt(String effect, String when) {
         between(when + " " + effect);
-        if (chance.percent(errors)) {
-            int code = chance.pick(ApiFault.PASSING);
+        if (random.percent(errors)) {
+            int code = random.pick(ApiFault.PASSING);
             trace.count(Fault.API_ERROR);
             trace.say("api", "answers ", code, " ", when, ": ", effect);
             throw ApiFault.of(code, "simulated");

@@ -2,7 +2,7 @@ package dev.shardwright.simulation.kubernetes;
 
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.simulation.elasticsearch.EsNode;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Scheduler and kubelets: pods are placed, prepared, started, become ready, crash, and end. */
 public final class Kubelets {
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private final ObjectStore store;
     private final Hosts hosts;
@@ -45,14 +45,14 @@ public final class Kubelets {
     /** Runs the pods of the store on the hosts. */
     public Kubelets(
             VirtualClock clock,
-            Chance chance,
+            SeededRandom random,
             Trace trace,
             ObjectStore store,
             Hosts hosts,
             Volumes volumes,
             SimElasticsearch elasticsearch) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.trace = trace;
         this.store = store;
         this.hosts = hosts;
@@ -70,7 +70,7 @@ public final class Kubelets {
             Optional<Running> process =
                     Optional.ofNullable(running.remove(pod.getMetadata().getUid()));
             process.ifPresent(r -> elasticsearch.vanish(r.node));
-            clock.after(chance.between(35_000, 45_000), () -> store.current(pod)
+            clock.after(random.between(35_000, 45_000), () -> store.current(pod)
                     .filter(p -> PodStatuses.isReady(p) && !hosts.isUp(host))
                     .ifPresent(p -> process.ifPresent(r -> report(p, r.status(false)))));
         }
@@ -103,7 +103,7 @@ public final class Kubelets {
     }
 
     private void schedule(Pod pod) {
-        Optional<String> host = hosts.place(pod, store.list(Pod.class), chance);
+        Optional<String> host = hosts.place(pod, store.list(Pod.class), random);
         if (host.isEmpty()) {
             report(pod, PodStatuses.unschedulable());
             soon(5_000, 10_000, pod, this::schedule);
@@ -208,12 +208,12 @@ public final class Kubelets {
         }
         Running process = running.remove(pod.getMetadata().getUid());
         if (process == null) {
-            clock.after(chance.between(50, 1_000), () -> store.current(pod).ifPresent(store::remove));
+            clock.after(random.between(50, 1_000), () -> store.current(pod).ifPresent(store::remove));
             return;
         }
         trace.say("kubelet", "stops ", process.node.name());
         elasticsearch.stop(process.node);
-        clock.after(chance.between(300, 8_000), () -> store.current(pod).ifPresent(store::remove));
+        clock.after(random.between(300, 8_000), () -> store.current(pod).ifPresent(store::remove));
     }
 
     private boolean canMount(Volume volume) {
@@ -236,7 +236,7 @@ public final class Kubelets {
     }
 
     private void soon(int first, int last, Pod pod, java.util.function.Consumer<Pod> step) {
-        clock.after(chance.between(first, last), () -> store.current(pod)
+        clock.after(random.between(first, last), () -> store.current(pod)
                 .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
                 .ifPresent(step));
     }

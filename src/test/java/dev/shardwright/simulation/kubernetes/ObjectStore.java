@@ -44,7 +44,7 @@ public final class ObjectStore {
 
     /** Takes a new object in, and gives it an identity. */
     public <T extends HasMetadata> T create(T wanted) {
-        T object = Shallow.copy(wanted);
+        T object = ShallowCopy.copy(wanted);
         version++;
         object.getMetadata().setUid("uid-" + version);
         object.getMetadata().setGeneration(1L);
@@ -54,7 +54,7 @@ public final class ObjectStore {
 
     /** Changes a copy of an object and keeps that. */
     public <T extends HasMetadata> T update(T object, Consumer<T> change) {
-        T copy = Shallow.copy(object);
+        T copy = ShallowCopy.copy(object);
         change.accept(copy);
         version++;
         return keep(copy);

@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -24,15 +24,15 @@ import java.util.Set;
  */
 public final class StatefulSetController {
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final ObjectStore store;
     private final Deletions deletions;
     private final Set<String> due = new HashSet<>();
 
     /** Works on the store from now on. */
-    public StatefulSetController(VirtualClock clock, Chance chance, ObjectStore store, Deletions deletions) {
+    public StatefulSetController(VirtualClock clock, SeededRandom random, ObjectStore store, Deletions deletions) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.store = store;
         this.deletions = deletions;
         store.watch((kind, object, gone) -> {
@@ -47,7 +47,7 @@ public final class StatefulSetController {
 
     private void soon(String set) {
         if (due.add(set)) {
-            clock.after(chance.between(20, 400), () -> {
+            clock.after(random.between(20, 400), () -> {
                 due.remove(set);
                 store.get(StatefulSet.class, set).ifPresent(this::sync);
             });

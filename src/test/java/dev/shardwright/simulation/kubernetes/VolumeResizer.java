@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
@@ -11,11 +11,11 @@ public final class VolumeResizer {
     private final ObjectStore store;
 
     /** Works on the store from now on. */
-    public VolumeResizer(VirtualClock clock, Chance chance, ObjectStore store) {
+    public VolumeResizer(VirtualClock clock, SeededRandom random, ObjectStore store) {
         this.store = store;
         store.watch((kind, object, gone) -> {
             if (!gone && object instanceof PersistentVolumeClaim claim && isSmall(claim)) {
-                clock.after(chance.between(500, 20_000), () -> store.current(claim)
+                clock.after(random.between(500, 20_000), () -> store.current(claim)
                         .filter(VolumeResizer::isSmall)
                         .ifPresent(this::enlarge));
             }

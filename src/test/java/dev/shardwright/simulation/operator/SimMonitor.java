@@ -8,8 +8,8 @@ import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import dev.shardwright.elasticsearch.Problem;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.simulation.Chance;
 import dev.shardwright.simulation.Fault;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.simulation.elasticsearch.SimApi;
@@ -26,7 +26,7 @@ final class SimMonitor implements ElasticsearchSteps {
     private static final int TIME_OUT = 5_000;
 
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private final SimApi api;
     private final Interruptions interruptions;
@@ -44,13 +44,13 @@ final class SimMonitor implements ElasticsearchSteps {
 
     SimMonitor(
             VirtualClock clock,
-            Chance chance,
+            SeededRandom random,
             Trace trace,
             SimApi api,
             Interruptions interruptions,
             SimOperator operator) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.trace = trace;
         this.api = api;
         this.interruptions = interruptions;
@@ -74,7 +74,7 @@ final class SimMonitor implements ElasticsearchSteps {
         watched = true;
         interest = wanted;
         if (first || closer) {
-            schedule(first ? chance.between(0, 3_000) : 0);
+            schedule(first ? random.between(0, 3_000) : 0);
         }
     }
 
@@ -86,7 +86,7 @@ final class SimMonitor implements ElasticsearchSteps {
         requestedAt = clock.now();
         steps.clear();
         steps.addAll(wanted);
-        schedule(chance.between(0, 50));
+        schedule(random.between(0, 50));
         interruptions.between("requested " + wanted);
     }
 
@@ -125,7 +125,7 @@ final class SimMonitor implements ElasticsearchSteps {
             steps.clear();
         }
         clock.after(
-                chance.between(5, 200),
+                random.between(5, 200),
                 () -> operator.alive(this, () -> {
                     readings.distrust();
                     begin();
@@ -134,7 +134,7 @@ final class SimMonitor implements ElasticsearchSteps {
 
     private void poll() {
         int asked = requests;
-        if (chance.percent(hanging)) {
+        if (random.percent(hanging)) {
             trace.count(Fault.HANGING);
             clock.after(
                     TIME_OUT,
@@ -145,7 +145,7 @@ final class SimMonitor implements ElasticsearchSteps {
             return;
         }
         ElasticsearchFacts read = read();
-        int latency = chance.percent(3) ? chance.between(500, 3_000) : chance.between(2, 60);
+        int latency = random.percent(3) ? random.between(500, 3_000) : random.between(2, 60);
         clock.after(latency, () -> operator.alive(this, () -> publish(read, asked)));
     }
 
@@ -165,7 +165,7 @@ final class SimMonitor implements ElasticsearchSteps {
 
     private long pause() {
         int interval = interest == Interest.STEADY ? 10_000 : 1_000;
-        int jitter = chance.between(0, interval / 10);
+        int jitter = random.between(0, interval / 10);
         return (long) interval + jitter;
     }
 

@@ -19,7 +19,7 @@ import dev.shardwright.cluster.status.StatusReport;
 import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.StatusGate;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.Violation;
 import dev.shardwright.simulation.VirtualClock;
@@ -65,7 +65,7 @@ public final class SimOperator {
     private static final ResourceID ID = new ResourceID(SimResource.NAME, SimResource.NAMESPACE);
 
     private final VirtualClock clock;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Trace trace;
     private final ObjectStore store;
     private final SimKubernetes kubernetes;
@@ -74,7 +74,7 @@ public final class SimOperator {
     private final Hosts hosts;
     private final SimResource resource;
     private final Credentials credentials;
-    private final PassMaker maker;
+    private final ReconciliationFactory factory;
     private final Consumer<ReconcileResult> audience;
     private Optional<Life> life = Optional.empty();
     private int lag = 200;
@@ -85,9 +85,9 @@ public final class SimOperator {
     /** All that lives in the memory of one process. */
     private final class Life {
         private final Informers informers =
-                new Informers(clock, chance.apart(), store, KINDS, () -> SimOperator.this.wake());
+                new Informers(clock, random.apart(), store, KINDS, () -> SimOperator.this.wake());
         private final SimMonitor monitor =
-                new SimMonitor(clock, chance.apart(), trace, elasticsearch, interruptions, SimOperator.this);
+                new SimMonitor(clock, random.apart(), trace, elasticsearch, interruptions, SimOperator.this);
         private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
         private final RequeuePolicy pace = new RequeuePolicy();
         private final Reconciliation pass;
@@ -104,8 +104,8 @@ public final class SimOperator {
                     new ClaimCheck(kubernetes, informers),
                     monitor,
                     ElasticClusterSpec.REGISTRY);
-            Observer observer = new Observer(informers, new SimSurroundings(hosts, monitor::facts), expectations);
-            pass = maker.make(observer, this::keep, actor);
+            Observer observer = new Observer(informers, new SimExternalState(hosts, monitor::facts), expectations);
+            pass = factory.make(observer, this::keep, actor);
             informers.lag(lag);
             monitor.hang(hanging);
         }
@@ -120,7 +120,7 @@ public final class SimOperator {
     /** An operator that has not been started. */
     public SimOperator(
             VirtualClock clock,
-            Chance chance,
+            SeededRandom random,
             Trace trace,
             ObjectStore store,
             SimKubernetes kubernetes,
@@ -128,10 +128,10 @@ public final class SimOperator {
             SimApi elasticsearch,
             Hosts hosts,
             SimResource resource,
-            PassMaker maker,
+            ReconciliationFactory factory,
             Consumer<ReconcileResult> audience) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.trace = trace;
         this.store = store;
         this.kubernetes = kubernetes;
@@ -140,7 +140,7 @@ public final class SimOperator {
         this.hosts = hosts;
         this.resource = resource;
         this.credentials = SimCredentials.of(resource.live());
-        this.maker = maker;
+        this.factory = factory;
         this.audience = audience;
     }
 
@@ -160,7 +160,7 @@ public final class SimOperator {
     public void crash() {
         if (life.isPresent()) {
             stop();
-            clock.after(chance.between(500, 30_000), this::start);
+            clock.after(random.between(500, 30_000), this::start);
         }
     }
 
@@ -177,7 +177,7 @@ public final class SimOperator {
     /** The user has changed the spec: the operator sees it after a while. */
     public void specChanged() {
         clock.after(
-                chance.between(1, lag),
+                random.between(1, lag),
                 () -> life.ifPresent(l -> {
                     l.seen = resource.live();
                     wake();
@@ -197,7 +197,7 @@ public final class SimOperator {
     void wake() {
         life.filter(l -> !l.due).ifPresent(l -> {
             l.due = true;
-            clock.after(chance.between(1, 250), () -> alive(l.monitor, () -> pass(l)));
+            clock.after(random.between(1, 250), () -> alive(l.monitor, () -> pass(l)));
         });
     }
 

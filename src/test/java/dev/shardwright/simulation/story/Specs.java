@@ -6,7 +6,7 @@ import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.Storage;
 import dev.shardwright.api.Update;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,30 +21,30 @@ final class Specs {
 
     private Specs() {}
 
-    static ElasticClusterSpec any(Chance chance) {
-        return with(Specs::pools, chance);
+    static ElasticClusterSpec any(SeededRandom random) {
+        return with(Specs::pools, random);
     }
 
     /** One to three nodes. */
-    static ElasticClusterSpec small(Chance chance) {
-        return with(Specs::fewPools, chance);
+    static ElasticClusterSpec small(SeededRandom random) {
+        return with(Specs::fewPools, random);
     }
 
-    private static ElasticClusterSpec with(Function<Chance, List<NodePool>> pools, Chance chance) {
-        Placement placement = chance.percent(20) ? new Placement(null, "topology.kubernetes.io/zone") : null;
+    private static ElasticClusterSpec with(Function<SeededRandom, List<NodePool>> pools, SeededRandom random) {
+        Placement placement = random.percent(20) ? new Placement(null, "topology.kubernetes.io/zone") : null;
         return new ElasticClusterSpec(
-                chance.pick(VERSIONS),
+                random.pick(VERSIONS),
                 null,
                 null,
                 null,
-                pools.apply(chance),
+                pools.apply(random),
                 null,
                 placement,
                 null,
                 null,
                 null,
                 null,
-                new Update(chance.between(1, 2), chance.between(0, 2), null, null, null),
+                new Update(random.between(1, 2), random.between(0, 2), null, null, null),
                 null,
                 null,
                 null,
@@ -53,24 +53,24 @@ final class Specs {
                 null);
     }
 
-    private static List<NodePool> pools(Chance chance) {
-        return switch (chance.between(0, 3)) {
-            case 0 -> List.of(pool("all", chance.between(1, 3), BOTH));
+    private static List<NodePool> pools(SeededRandom random) {
+        return switch (random.between(0, 3)) {
+            case 0 -> List.of(pool("all", random.between(1, 3), BOTH));
             case 1 ->
-                List.of(pool("master", chance.pick(List.of(1, 3)), MASTER), pool("data", chance.between(1, 3), DATA));
-            case 2 -> List.of(pool("main", 3, BOTH), pool("extra", chance.between(1, 2), DATA));
+                List.of(pool("master", random.pick(List.of(1, 3)), MASTER), pool("data", random.between(1, 3), DATA));
+            case 2 -> List.of(pool("main", 3, BOTH), pool("extra", random.between(1, 2), DATA));
             default ->
                 List.of(
-                        pool("master", chance.between(1, 3), MASTER),
+                        pool("master", random.between(1, 3), MASTER),
                         pool("hot", 2, HOT),
                         pool("warm", 1, List.of(NodeRole.DATA_WARM, NodeRole.DATA_CONTENT)));
         };
     }
 
-    private static List<NodePool> fewPools(Chance chance) {
-        return chance.percent(60)
-                ? List.of(pool("all", chance.between(1, 3), BOTH))
-                : List.of(pool("master", 1, MASTER), pool("data", chance.between(1, 2), DATA));
+    private static List<NodePool> fewPools(SeededRandom random) {
+        return random.percent(60)
+                ? List.of(pool("all", random.between(1, 3), BOTH))
+                : List.of(pool("master", 1, MASTER), pool("data", random.between(1, 2), DATA));
     }
 
     static NodePool pool(String name, int replicas, List<NodeRole> roles) {

@@ -1,12 +1,12 @@
 package dev.shardwright.simulation.story;
 
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a user does, and what befalls the world meanwhile.
+ * What a user does, and the faults meanwhile.
  *
  * @param first    the spec that is applied at the beginning
  * @param chapters what comes after, in order
@@ -26,10 +26,10 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
      * @param spec     the spec from then on
      * @param patient  whether the user waits for the change before to be finished
      * @param pause    milliseconds after that
-     * @param weather  what befalls the world from then on
+     * @param faultRates  the faults from then on
      */
     public record Chapter(
-            Edit edit, boolean back, ElasticClusterSpec spec, boolean patient, int pause, Weather weather) {
+            Edit edit, boolean back, ElasticClusterSpec spec, boolean patient, int pause, FaultRates faultRates) {
         /** In a word. */
         public String what() {
             return back ? "take " + edit + " back" : edit.name();
@@ -38,34 +38,34 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
 
     /** What a seed tells when many are told: mostly a short story, as many of them find more than few long ones. */
     public static Story of(long seed) {
-        Chance chance = new Chance(seed);
-        return seed % LONG_ONE_IN == 0 ? any(chance) : brief(chance);
+        SeededRandom random = new SeededRandom(seed);
+        return seed % LONG_ONE_IN == 0 ? any(random) : brief(random);
     }
 
     /** A long one: up to four changes, one after the other or one into the other. It ends with a spec that can be. */
-    public static Story any(Chance chance) {
-        ElasticClusterSpec first = Specs.any(chance);
-        return with(first, chance.between(0, MOST_CHAPTERS), chance);
+    public static Story any(SeededRandom random) {
+        ElasticClusterSpec first = Specs.any(random);
+        return with(first, random.between(0, MOST_CHAPTERS), random);
     }
 
     /** A short one: a single change, taken back if it is a mistake; the cluster is a small one in most. */
-    public static Story brief(Chance chance) {
-        return with(chance.percent(SMALL) ? Specs.small(chance) : Specs.any(chance), 1, chance);
+    public static Story brief(SeededRandom random) {
+        return with(random.percent(SMALL) ? Specs.small(random) : Specs.any(random), 1, random);
     }
 
-    private static Story with(ElasticClusterSpec first, int count, Chance chance) {
+    private static Story with(ElasticClusterSpec first, int count, SeededRandom random) {
         List<Edit> edits = List.of(Edit.values());
         List<Chapter> chapters = new ArrayList<>();
         List<ElasticClusterSpec> good = new ArrayList<>(List.of(first));
         for (int i = 0; i < count; i++) {
-            Edit edit = chance.pick(edits);
-            ElasticClusterSpec next = edit.of(good.getLast(), chance);
+            Edit edit = random.pick(edits);
+            ElasticClusterSpec next = edit.of(good.getLast(), random);
             if (next.totalReplicas() > MOST_NODES) {
                 continue;
             }
-            chapters.add(chapter(edit, false, next, chance));
+            chapters.add(chapter(edit, false, next, random));
             if (edit.isMistake()) {
-                chapters.add(chapter(edit, true, good.getLast(), chance));
+                chapters.add(chapter(edit, true, good.getLast(), random));
             } else {
                 good.add(next);
             }
@@ -73,8 +73,8 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
         return new Story(first, List.copyOf(chapters));
     }
 
-    private static Chapter chapter(Edit edit, boolean back, ElasticClusterSpec spec, Chance chance) {
-        return new Chapter(edit, back, spec, chance.percent(50), chance.between(100, 60_000), Weather.any(chance));
+    private static Chapter chapter(Edit edit, boolean back, ElasticClusterSpec spec, SeededRandom random) {
+        return new Chapter(edit, back, spec, random.percent(50), random.between(100, 60_000), FaultRates.any(random));
     }
 
     /** The same without one chapter; a mistake goes with the chapter that takes it back, and only so. */
@@ -96,15 +96,15 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
 
     /** Whether nothing ever goes wrong. */
     public boolean isCalm() {
-        return chapters.stream().allMatch(c -> c.weather.equals(Weather.GOOD));
+        return chapters.stream().allMatch(c -> c.faultRates.equals(FaultRates.NONE));
     }
 
-    /** The same in good weather. */
+    /** The same without faults. */
     public Story calm() {
         return new Story(
                 first,
                 chapters.stream()
-                        .map(c -> new Chapter(c.edit, c.back, c.spec, c.patient, c.pause, Weather.GOOD))
+                        .map(c -> new Chapter(c.edit, c.back, c.spec, c.patient, c.pause, FaultRates.NONE))
                         .toList());
     }
 }

@@ -16,7 +16,7 @@ import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator.Fate;
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.verification.Counts;
@@ -250,10 +250,10 @@ class SnapshotWorkflowTest {
 
     @Test
     void moreThanCanBeWrittenDownIsNotBegun() {
-        Chance chance = new Chance(5);
+        SeededRandom random = new SeededRandom(5);
         World large = new World();
         for (int i = 0; i < 40_000; i++) {
-            large.cluster.add(new FakeIndex(chance.identity(), "v", 1, Map.of())).open = false;
+            large.cluster.add(new FakeIndex(random.identity(), "v", 1, Map.of())).open = false;
         }
         assertEnded(large, "False", "TooManyIndices");
         assertThat(large.counts(large.resource)).isEmpty();

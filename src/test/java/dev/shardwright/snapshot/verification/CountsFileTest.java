@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -22,16 +22,16 @@ class CountsFileTest {
     private static final int MEBIBYTE = 1024 * 1024;
 
     private static Counts counts(int indices) {
-        Chance chance = new Chance(3);
+        SeededRandom random = new SeededRandom(3);
         Map<String, IndexCount> all = new TreeMap<>();
         for (int i = 0; i < indices; i++) {
             Tally tally =
-                    new Tally(chance.identity(), chance.between(0, 1_000_000_000), chance.between(0, 1_000_000_000));
+                    new Tally(random.identity(), random.between(0, 1_000_000_000), random.between(0, 1_000_000_000));
             all.put(
                     ".ds-logs-application.something-production-2026.05." + i,
-                    chance.percent(10)
+                    random.percent(10)
                             ? IndexCount.uncounted("it is closed")
-                            : IndexCount.before(chance.between(1, 9), tally).after(tally));
+                            : IndexCount.before(random.between(1, 9), tally).after(tally));
         }
         return new Counts("nightly-0f3a9c1e", List.of("logs"), all, "2026-05-01T12:00:00Z");
     }

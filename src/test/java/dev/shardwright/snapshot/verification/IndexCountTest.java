@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,15 +29,15 @@ class IndexCountTest {
 
     @Test
     void whateverIsWrittenTheTrueNumberIsWithin() {
-        Chance chance = new Chance(7);
+        SeededRandom random = new SeededRandom(7);
         for (int story = 0; story < 20_000; story++) {
-            long documents = chance.between(0, 6);
+            long documents = random.between(0, 6);
             IndexCount before = IndexCount.before(1, new Tally("u", documents, 50));
-            int operations = chance.between(0, 8);
-            int moment = chance.between(0, operations);
+            int operations = random.between(0, 8);
+            int moment = random.between(0, operations);
             long taken = documents;
             for (int i = 0; i < operations; i++) {
-                documents = Math.max(0, documents + chance.between(-1, 1));
+                documents = Math.max(0, documents + random.between(-1, 1));
                 taken = i < moment ? documents : taken;
             }
             IndexCount count = before.after(new Tally("u", documents, 50 + operations));

@@ -4,13 +4,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /** What others than the operator break, and mend. For a while after it nobody can be expected to know. */
-final class Accidents {
+final class FaultInjector {
     private static final long HOST_UNKNOWN = 60_000;
     private static final long POD_UNKNOWN = 20_000;
 
     private final World world;
 
-    Accidents(World world) {
+    FaultInjector(World world) {
         this.world = world;
     }
 

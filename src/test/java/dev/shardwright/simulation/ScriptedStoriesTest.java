@@ -7,7 +7,7 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.Reconciliation;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,59 +21,59 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Stories that luck tells too rarely, each with different luck. */
-@ExtendWith(QuietOperator.class)
+/** Stories that are too rare at random, each with several seeds. */
+@ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
-class DirectedStoriesTest {
-    private static final int LUCK = Stories.outOf(20);
+class ScriptedStoriesTest {
+    private static final int SEEDS = Stories.outOf(20);
 
     @ParameterizedTest(name = "E5 {0}")
     @EnumSource(
             mode = EnumSource.Mode.MATCH_ANY,
             names = {"PODS_.*", "VOLUMES_.*"})
     @DisplayName("E5 no volume of another cluster is used, and no node is stopped with shards or a vote")
-    void volumesAndPodsThatOthersLeft(DirectedStory story) {
+    void volumesAndPodsThatOthersLeft(ScriptedStory story) {
         endsWell(story);
     }
 
     @ParameterizedTest(name = "E12 {0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "MASTERS_.*")
     @DisplayName("E12 masters that cannot elect one of them: Stalled says so, and a corrected spec recovers")
-    void mastersThatCannotElect(DirectedStory story) {
+    void mastersThatCannotElect(ScriptedStory story) {
         endsWell(story);
     }
 
     @ParameterizedTest(name = "F1 {0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "HELPER_.*")
     @DisplayName("F1 U4 a broken container beside Elasticsearch: a corrected spec rolls out, one node at a time")
-    void helperThatCannotStart(DirectedStory story) {
+    void helperThatCannotStart(ScriptedStory story) {
         endsWell(story);
     }
 
     @Test
     @DisplayName("F1 U10 labels of all objects change without a restart, also while nodes are restarted or removed")
     void labelsChange() {
-        endsWell(DirectedStory.LABELS_CHANGED);
+        endsWell(ScriptedStory.LABELS_CHANGED);
     }
 
     @Test
     @DisplayName("E13 all volume claims are deleted by mistake: each node gets a new volume, and no document is lost")
     void deletedClaims() {
-        endsWell(DirectedStory.CLAIMS_DELETED);
+        endsWell(ScriptedStory.CLAIMS_DELETED);
     }
 
     /** The rule is no NodeRule, so mutation-seeds.txt has no line for it. */
     @Test
     @DisplayName("E5 a guarantee breaks if pods without a StatefulSet are not counted")
     void orphanedPodsHaveToBeCounted() {
-        PassMaker blind = (observer, keeper, actor) -> new Reconciliation(
+        ReconciliationFactory blind = (observer, keeper, actor) -> new Reconciliation(
                 observer,
                 keeper,
                 actor,
                 (cluster, seen, known, now) ->
                         Planner.plan(withoutPlan(cluster), withoutOrphans(seen), known, now, Set.of()));
-        assertThat(Director.tell(DirectedStory.PODS_ORPHANED_WHILE_SHRINKING, 1, blind, false)
+        assertThat(ScriptRunner.tell(ScriptedStory.PODS_ORPHANED_WHILE_SHRINKING, 1, blind, false)
                         .failure())
                 .hasValueSatisfying(e -> assertThat(e).hasMessageStartingWith("DrainedBeforeRemoval:"));
     }
@@ -117,12 +117,12 @@ class DirectedStoriesTest {
                 seen.upgrade());
     }
 
-    private static void endsWell(DirectedStory story) {
-        Optional<String> failure = IntStream.rangeClosed(1, LUCK)
+    private static void endsWell(ScriptedStory story) {
+        Optional<String> failure = IntStream.rangeClosed(1, SEEDS)
                 .parallel()
                 .boxed()
-                .flatMap(luck -> Director.tell(story, luck, PassMaker.REAL, false).failure().stream()
-                        .map(e -> "with luck " + luck + ": " + e))
+                .flatMap(seed -> ScriptRunner.tell(story, seed, ReconciliationFactory.REAL, false).failure().stream()
+                        .map(e -> "with seed " + seed + ": " + e))
                 .findFirst();
         assertThat(failure).isEmpty();
     }

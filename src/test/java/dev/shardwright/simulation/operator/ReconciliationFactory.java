@@ -8,12 +8,12 @@ import dev.shardwright.cluster.plan.Planner;
 import java.util.Set;
 
 /** Makes the pass that the operator runs: the real one, or one with rules turned off, to see that this is noticed. */
-public interface PassMaker {
+public interface ReconciliationFactory {
     /** The pass as it is. */
-    PassMaker REAL = Reconciliation::new;
+    ReconciliationFactory REAL = Reconciliation::new;
 
     /** A pass for which rules are out of force. */
-    static PassMaker without(Set<NodeRule> rules) {
+    static ReconciliationFactory without(Set<NodeRule> rules) {
         return (observer, keeper, actor) -> new Reconciliation(
                 observer, keeper, actor, (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, rules));
     }

@@ -12,14 +12,14 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Stories in which one rule stands between the operator and some harm: too rare to wait for until luck tells them. */
-enum DirectedStory {
+/** Stories in which one rule stands between the operator and some harm: too rare in random stories. */
+enum ScriptedStory {
     /** Two of three first masters cannot start yet, and the user wants one: the first one elects nobody without them. */
     FIRST_MASTERS_UNWANTED(spec("master: 3, data: 1"), d -> {
-        d.await("a place for master 1", world -> Director.host(world, "es-master-1")
+        d.await("a place for master 1", world -> ScriptRunner.host(world, "es-master-1")
                 .isPresent());
         d.loseHostOf("es-master-1");
-        d.await("a place for master 2", world -> Director.host(world, "es-master-2")
+        d.await("a place for master 2", world -> ScriptRunner.host(world, "es-master-2")
                 .isPresent());
         d.loseHostOf("es-master-2");
         d.pass(10_000);
@@ -57,8 +57,9 @@ enum DirectedStory {
     HIGHER_NODE_ON_ITS_WAY(spec("master: 1, data: 3"), d -> {
         d.settle();
         d.deletePod("es-data-2");
-        d.await("data 2 gone", world -> Director.host(world, "es-data-2").isEmpty());
-        d.await("a place for data 2", world -> Director.host(world, "es-data-2").isPresent());
+        d.await("data 2 gone", world -> ScriptRunner.host(world, "es-data-2").isEmpty());
+        d.await("a place for data 2", world -> ScriptRunner.host(world, "es-data-2")
+                .isPresent());
         d.loseHostOf("es-data-2");
         d.apply(spec("master: 1, data: 1"));
         d.pass(180_000);
@@ -141,13 +142,13 @@ enum DirectedStory {
         d.settle();
         d.apply(spec("master: 3, data: 3", "metadata: {labels: {team: a}}"));
         d.settle();
-        d.await("label a", world -> DirectedStory.allHave(world, "a"));
+        d.await("label a", world -> ScriptedStory.allHave(world, "a"));
         d.apply(spec("master: 3, data: 3", "metadata: {labels: {team: b}}", "update: {restartTrigger: now}"));
         d.settle();
-        d.await("label b", world -> DirectedStory.allHave(world, "b"));
+        d.await("label b", world -> ScriptedStory.allHave(world, "b"));
         d.apply(spec("master: 3, data: 2"));
         d.settle();
-        d.await("no label", world -> DirectedStory.allHave(world, null));
+        d.await("no label", world -> ScriptedStory.allHave(world, null));
     }),
     /** A container beside Elasticsearch never starts in any pod of a new cluster, until the user corrects its image. */
     HELPER_BROKEN_FROM_THE_START(withHelper("nowhere/help:1", "master: 3, data: 2"), d -> {
@@ -214,7 +215,7 @@ enum DirectedStory {
         assertThat(d.awaitStalled("DataWouldBeLost")).contains("it has the only started copy of index");
         d.apply(spec("master: 3, data: 3"));
         d.settle();
-        d.await("new volumes", DirectedStory::noClaimIsDeleted);
+        d.await("new volumes", ScriptedStory::noClaimIsDeleted);
     }),
     /** Two of three masters lose their volumes at once, and somebody has copies of them. */
     MASTERS_LOST(spec("master: 3, data: 1"), d -> {
@@ -237,9 +238,9 @@ enum DirectedStory {
     });
 
     private final String first;
-    private final Consumer<Director> script;
+    private final Consumer<ScriptRunner> script;
 
-    DirectedStory(String first, Consumer<Director> script) {
+    ScriptedStory(String first, Consumer<ScriptRunner> script) {
         this.first = first;
         this.script = script;
     }
@@ -250,7 +251,7 @@ enum DirectedStory {
     }
 
     /** What happens then; at the end all must become as the last spec wants it. */
-    Consumer<Director> script() {
+    Consumer<ScriptRunner> script() {
         return script;
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Without the operator's log: a line a write, in thousands of worlds, would cost more than the worlds. */
-final class QuietOperator implements BeforeAllCallback, AfterAllCallback {
+final class NoOperatorLog implements BeforeAllCallback, AfterAllCallback {
     // Kept here: a logger that nobody holds forgets its level.
     private static final Logger LOG = Logger.getLogger("dev.shardwright");
     private static final AtomicInteger CLASSES = new AtomicInteger();

@@ -1,11 +1,11 @@
 package dev.shardwright.simulation;
 
+import dev.shardwright.simulation.story.FaultRates;
 import dev.shardwright.simulation.story.User;
-import dev.shardwright.simulation.story.Weather;
 import java.util.List;
 
-/** Where a story is told: time passes in a world, and every guarantee is looked at whenever anything happens. */
-final class Stage {
+/** Runs the events of a world, and checks every guarantee after each of them. */
+final class EventLoop {
     private static final long LONGEST = 3_600_000;
     private static final long QUIET = 120_000;
     private static final int STEP = 1_000;
@@ -14,7 +14,7 @@ final class Stage {
 
     private final World world;
 
-    Stage(World world) {
+    EventLoop(World world) {
         this.world = world;
     }
 
@@ -43,18 +43,18 @@ final class Stage {
     }
 
     /** From now on the world is like that. */
-    void become(Weather weather) {
-        world.interruptions().become(weather.apiErrors(), weather.crashes());
-        world.api().become(weather.failures(), weather.gaps());
-        world.operator().become(weather.lag(), weather.hanging());
-        if (weather.isLate()) {
+    void become(FaultRates faultRates) {
+        world.interruptions().become(faultRates.apiErrors(), faultRates.crashes());
+        world.api().become(faultRates.failures(), faultRates.gaps());
+        world.operator().become(faultRates.lag(), faultRates.hanging());
+        if (faultRates.isLate()) {
             world.trace().count(Fault.LATE_EVENTS);
         }
     }
 
-    /** Good weather, in which all must become as it should be, and stay so. */
+    /** No more faults: all must become as it should be, and stay so. */
     void end() {
-        become(Weather.GOOD);
+        become(FaultRates.NONE);
         world.hosts().down().forEach(world.kubelets()::bringBack);
         settle();
         quiet();
@@ -64,7 +64,7 @@ final class Stage {
     void settle() {
         List<String> lacks = until(LONGEST);
         if (!lacks.isEmpty()) {
-            throw new Violation("Convergence", "after an hour of good weather: " + lacks);
+            throw new Violation("Convergence", "after an hour without faults: " + lacks);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Zones and facts; nobody refuses to make pods, and no spec names Secrets. */
-record SimSurroundings(Hosts hosts, Supplier<ElasticsearchFacts> facts) implements ExternalState {
+record SimExternalState(Hosts hosts, Supplier<ElasticsearchFacts> facts) implements ExternalState {
     @Override
     public Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets) {
         return Map.of();

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 
 /** Copies of objects that share everything but the metadata: nobody changes a spec or a status in place. */
-final class Shallow {
-    private Shallow() {}
+final class ShallowCopy {
+    private ShallowCopy() {}
 
     @SuppressWarnings("unchecked") // Each case makes its own kind.
     static <T extends HasMetadata> T copy(T object) {

@@ -6,8 +6,8 @@ import dev.shardwright.api.NodeRole;
 import java.util.List;
 
 /** How many nodes of a role a spec asks for; the role data does the work of every tier. */
-final class Wanted {
-    private Wanted() {}
+final class DesiredNodes {
+    private DesiredNodes() {}
 
     static int of(ElasticClusterSpec spec, String role) {
         return spec.nodePools().stream()

@@ -1,22 +1,22 @@
 package dev.shardwright.simulation;
 
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.Story;
 
 /** The story of a failed seed, with everything left out that it fails without, and its trace. */
-final class Shrunk {
+final class MinimizedStory {
     private final long seed;
     private Story story;
 
-    private Shrunk(long seed, Story story) {
+    private MinimizedStory(long seed, Story story) {
         this.seed = seed;
         this.story = story;
     }
 
-    static Shrunk of(long seed, Story story) {
-        Shrunk shrunk = new Shrunk(seed, story);
-        shrunk.shrink();
-        return shrunk;
+    static MinimizedStory of(long seed, Story story) {
+        MinimizedStory minimized = new MinimizedStory(seed, story);
+        minimized.shrink();
+        return minimized;
     }
 
     private void shrink() {
@@ -32,12 +32,14 @@ final class Shrunk {
     }
 
     private boolean fails(Story candidate) {
-        return Simulation.run(seed, candidate, PassMaker.REAL, false).failure().isPresent();
+        return Simulation.run(seed, candidate, ReconciliationFactory.REAL, false)
+                .failure()
+                .isPresent();
     }
 
     @Override
     public String toString() {
-        Simulation.Ending ending = Simulation.run(seed, story, PassMaker.REAL, true);
+        Simulation.Ending ending = Simulation.run(seed, story, ReconciliationFactory.REAL, true);
         return "seed " + seed + ": "
                 + ending.failure().map(Throwable::toString).orElse("fails no more when it is traced")
                 + System.lineSeparator()

@@ -3,29 +3,28 @@ package dev.shardwright.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Luck, the same for the same seed. */
-public final class Chance {
+/** Random numbers, the same for the same seed. */
+public final class SeededRandom {
     private static final int PER_CENT = 100;
 
     private final SplittableRandom random;
 
-    /** Luck by a seed. */
-    public Chance(long seed) {
+    public SeededRandom(long seed) {
         this(new SplittableRandom(seed));
     }
 
-    private Chance(SplittableRandom random) {
+    private SeededRandom(SplittableRandom random) {
         this.random = random;
     }
 
-    /** Luck of its own for one part of the world: what happens there moves nothing elsewhere. */
-    public Chance apart() {
-        return new Chance(random.split());
+    /** Separate random numbers for one part of the world: what happens there moves nothing elsewhere. */
+    public SeededRandom apart() {
+        return new SeededRandom(random.split());
     }
 
     /** Whether something happens that happens in that many of a hundred cases. */
-    public boolean percent(int chance) {
-        return chance > 0 && random.nextInt(PER_CENT) < chance;
+    public boolean percent(int probability) {
+        return probability > 0 && random.nextInt(PER_CENT) < probability;
     }
 
     /** A number from the first to the last, both included. */

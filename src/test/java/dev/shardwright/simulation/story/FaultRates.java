@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.story;
 
-import dev.shardwright.simulation.Chance;
+import dev.shardwright.simulation.SeededRandom;
 
 /**
  * What goes wrong from now on.
@@ -14,10 +14,10 @@ import dev.shardwright.simulation.Chance;
  * @param lostHosts     Kubernetes nodes that die for a while
  * @param deletedPods   pods that somebody deletes
  */
-public record Weather(
+public record FaultRates(
         int apiErrors, int crashes, int failures, int gaps, int hanging, int lag, int lostHosts, int deletedPods) {
     /** Nothing goes wrong. */
-    public static final Weather GOOD = new Weather(0, 0, 0, 0, 0, 200, 0, 0);
+    public static final FaultRates NONE = new FaultRates(0, 0, 0, 0, 0, 200, 0, 0);
 
     /** Whether events of Kubernetes come seconds late. */
     public boolean isLate() {
@@ -25,22 +25,22 @@ public record Weather(
     }
 
     /** Mostly good; otherwise some of it is bad. */
-    static Weather any(Chance chance) {
-        if (chance.percent(40)) {
-            return GOOD;
+    static FaultRates any(SeededRandom random) {
+        if (random.percent(40)) {
+            return NONE;
         }
-        return new Weather(
-                some(chance, 25),
-                some(chance, 8),
-                some(chance, 30),
-                some(chance, 20),
-                some(chance, 10),
-                chance.percent(30) ? 5_000 : 300,
-                chance.percent(15) ? 1 : 0,
-                chance.percent(25) ? chance.between(1, 2) : 0);
+        return new FaultRates(
+                some(random, 25),
+                some(random, 8),
+                some(random, 30),
+                some(random, 20),
+                some(random, 10),
+                random.percent(30) ? 5_000 : 300,
+                random.percent(15) ? 1 : 0,
+                random.percent(25) ? random.between(1, 2) : 0);
     }
 
-    private static int some(Chance chance, int most) {
-        return chance.percent(40) ? chance.between(1, most) : 0;
+    private static int some(SeededRandom random, int most) {
+        return random.percent(40) ? random.between(1, most) : 0;
     }
 }

@@ -5,7 +5,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Volume;
-import dev.shardwright.simulation.operator.PassMaker;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.operator.SimResource;
 import dev.shardwright.simulation.story.User;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -24,41 +24,41 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Has things happen in a world one after the other, each at its moment. */
-final class Director {
+final class ScriptRunner {
     private static final long PATIENCE = 600_000;
     private static final long LONG = 1_200_000;
     private static final int SHARD_BYTES = 1_000;
 
     private final World world;
-    private final Stage stage;
-    private final Accidents accidents;
+    private final EventLoop loop;
+    private final FaultInjector injector;
 
-    private Director(World world) {
+    private ScriptRunner(World world) {
         this.world = world;
-        this.stage = new Stage(world);
-        this.accidents = new Accidents(world);
+        this.loop = new EventLoop(world);
+        this.injector = new FaultInjector(world);
     }
 
-    /** Tells a directed story to its end, with the luck of a seed. */
-    static Simulation.Ending tell(DirectedStory story, long luck, PassMaker maker, boolean traced) {
-        Chance chance = new Chance(luck);
-        World world = new World(chance.apart(), spec(story.first()), chance.percent(60), maker, traced);
-        Director director = new Director(world);
+    /** Tells a scripted story to its end, with the random numbers of a seed. */
+    static Simulation.Ending tell(ScriptedStory story, long seed, ReconciliationFactory factory, boolean traced) {
+        SeededRandom random = new SeededRandom(seed);
+        World world = new World(random.apart(), spec(story.first()), random.percent(60), factory, traced);
+        ScriptRunner runner = new ScriptRunner(world);
         return Simulation.Ending.of(world, () -> {
             world.operator().start();
-            story.script().accept(director);
-            director.stage.end();
+            story.script().accept(runner);
+            runner.loop.end();
         });
     }
 
     /** All becomes as it should be. */
     void settle() {
-        stage.settle();
+        loop.settle();
     }
 
     /** So many milliseconds pass. */
     void pass(long time) {
-        stage.pass(time);
+        loop.pass(time);
     }
 
     /** Time passes until something is so, to the very moment. */
@@ -98,17 +98,17 @@ final class Director {
 
     /** The Kubernetes node dies that a pod is on. */
     void loseHostOf(String node) {
-        accidents.loseHost(host(world, node).orElseThrow());
+        injector.loseHost(host(world, node).orElseThrow());
     }
 
     /** All Kubernetes nodes run again. */
     void bringHostsBack() {
-        world.hosts().down().forEach(accidents::bringBack);
+        world.hosts().down().forEach(injector::bringBack);
     }
 
     /** Somebody deletes a StatefulSet and leaves its pods behind. */
     void orphanPodsOf(String set) {
-        accidents.orphanPods(world.store().get(StatefulSet.class, set).orElseThrow());
+        injector.orphanPods(world.store().get(StatefulSet.class, set).orElseThrow());
         await(set + " gone", w -> w.store().get(StatefulSet.class, set).isEmpty());
     }
 
@@ -190,7 +190,7 @@ final class Director {
 
     /** Somebody deletes a pod. */
     void deletePod(String node) {
-        accidents.deletePod(world.store().get(Pod.class, node).orElseThrow());
+        injector.deletePod(world.store().get(Pod.class, node).orElseThrow());
     }
 
     /** Which Kubernetes node a pod is on. */
