@@ -51,7 +51,7 @@ operator_image() {
   esac
 }
 
-# The images that only tests tagged full need. The tests themselves load them when the first one asks.
+# The images that only some tests need. The tests themselves load them when the first one asks.
 test_images() {
   local image version
   [ "$CLUSTER" = local ] || return 0

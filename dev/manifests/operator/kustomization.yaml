@@ -5,3 +5,7 @@ resources:
   - ../../../deploy/manifests
   - ../../../deploy/zones
   - ../../../deploy/drill-clusters
+patches:
+  # Tests keep all processors busy. With its usual share of them, the operator would need a minute for each restart.
+  - target: {kind: Deployment}
+    patch: '[{op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 500m}]'

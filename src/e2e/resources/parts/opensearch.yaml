@@ -42,7 +42,7 @@ spec:
         # The disk of a single node counts too: a test fills it.
         - -Ecluster.routing.allocation.disk.watermark.enable_for_single_data_node=true
         env:
-        - {name: OPENSEARCH_JAVA_OPTS, value: "-Xms400m -Xmx400m"}
+        - {name: OPENSEARCH_JAVA_OPTS, value: "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UseG1GC -XX:-AlwaysPreTouch"}
         - {name: SECURE_SETTINGS, value: /etc/opensearch/keys}
         ports: [{name: http, containerPort: 9200}]
         readinessProbe: {httpGet: {path: "/_cluster/health?local=true", port: http}, periodSeconds: 1}

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** cluster.initial_master_nodes is there for the first formation, and never again. */
 @EndToEnd
+@Order(EndToEnd.LONG)
 @ResourceLock(SharedCluster.LOCK)
 @DisplayName("A2 initial_master_nodes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every file that we hand to users works as it is. The quickstart and folders for kubectl apply -k have their own tests. */
 @EndToEnd
+@Order(EndToEnd.LONG)
 @DisplayName("A6 samples")
 class A06SamplesTest {
     private static final Path SAMPLES = Path.of("samples");

@@ -18,11 +18,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What the operator's own process takes: time to start, and memory. */
 @EndToEnd
+@Tag("full")
 @Isolated("stops the operator")
 @DisplayName("A10 operator process")
 class A10OperatorProcessTest {

@@ -19,11 +19,13 @@ import dev.shardwright.e2e.harness.WrittenIndex;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes come and go while an application writes. */
 @EndToEnd
+@Order(EndToEnd.LONGEST)
 @DisplayName("B1 scaling")
 class B01ScalingTest {
     private static final ClusterManifest FIVE = ClusterManifest.load("five");

@@ -17,10 +17,12 @@ import dev.shardwright.e2e.harness.WrittenIndex;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** A red index holds an upgrade back, until somebody says that it need not. */
 @EndToEnd
+@Order(EndToEnd.LONG)
 @DisplayName("B11 upgrade blocked by a red index")
 class B11BlockedUpgradeTest {
     private static final ClusterManifest NEW = ClusterManifest.load("mixed");

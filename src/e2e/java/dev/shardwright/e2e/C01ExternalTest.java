@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EndToEnd
 @Isolated("kills the operator")
 @DisplayName("C1 external cluster to S3")
-@Tag("full")
 class C01ExternalTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration LATER = Duration.ofMinutes(8);
@@ -66,9 +64,8 @@ class C01ExternalTest {
                 percents.add(status(resources).percent());
                 return false;
             });
-            operator.kill();
+            operator.killAndAwaitNext();
             resources.apply("Snapshot", "first", spec);
-            operator.awaitReady();
         }
         resources.await(Snapshot.class, "first", "Succeeded", "True", "Completed", LATER);
 

@@ -27,15 +27,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** From one cluster to another, with the application. */
 @EndToEnd
-@Isolated("kills the operator")
+@Order(EndToEnd.LONG)
 @DisplayName("C3 migration")
-@Tag("full")
 class C03MigrationTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration QUICKLY = Duration.ofSeconds(30);
@@ -71,7 +69,7 @@ class C03MigrationTest {
                 .isEqualTo("true");
         assertThat(settings(to, "moved-orders")).isEqualTo("0 7s");
         from.send("PUT", "/orders/_doc/late", "{\"late\":true}");
-        operator.kill();
+        operator.killAndAwaitNext();
 
         resources.apply("Migration", "move", spec.formatted(source.url(), target.url(), "Proceed"));
         resources.await(Migration.class, "move", "Succeeded", "True", "Switched", SOON);
@@ -133,7 +131,7 @@ class C03MigrationTest {
             resources.await(Migration.class, "up", "Copied", "True", "Verified", SOON);
             int copied = writer.acknowledged();
             assertThat(copied).as("written while it was copied").isPositive();
-            operator.kill();
+            operator.killAndAwaitNext();
             resources.apply("Migration", "up", spec.formatted(space.name(), SharedFolder.PATH, "Proceed"));
             resources.await(Migration.class, "up", "Succeeded", "True", "Switched", SOON);
             assertThat(leads(space)).isEqualTo("new-http." + space.name() + ".svc.cluster.local");

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** What goes wrong is told exactly, recovers or ends, and leaves the cluster as it was. */
 @EndToEnd
+@Order(EndToEnd.LONGEST)
 @DisplayName("C4 failures")
-@Tag("full")
 class C04FailuresTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration LATER = Duration.ofMinutes(6);

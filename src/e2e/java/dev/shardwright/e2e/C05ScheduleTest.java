@@ -29,13 +29,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** A backup each minute, as long as is asked for, and rehearsed. */
 @EndToEnd
+@Order(EndToEnd.LONGEST)
 @DisplayName("C5 schedule")
-@Tag("full")
 class C05ScheduleTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration PROMISED = Duration.ofSeconds(30);
@@ -113,8 +113,12 @@ class C05ScheduleTest {
         assertThat(proof.at()).isEqualTo(drill.getStatus().finishedAt());
         assertThat(proof.message()).startsWith(drill.getSpec().snapshotRef().name() + ":");
         assertThat(Instant.parse(proof.at())).isBetween(began, Instant.now());
-        assertThat(metrics.value(METRIC, "often"))
-                .hasValue((double) Instant.parse(proof.at()).getEpochSecond());
+        Waiting.until(
+                "the time of the last drill in the metrics",
+                SOON,
+                this::state,
+                () -> metrics.value(METRIC, "often").orElseThrow()
+                        == (double) Instant.parse(status().lastProof().at()).getEpochSecond());
         assertThat(
                         status().lastFailedDrill() == null
                                 ? ""

@@ -17,14 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever goes first, everything goes. */
 @EndToEnd
+@Order(EndToEnd.LONG)
 @DisplayName("C6 deletion in any order")
-@Tag("full")
 class C06DeletionTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration PROMISED = Duration.ofSeconds(30);

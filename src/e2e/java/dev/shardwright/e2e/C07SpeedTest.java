@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EndToEnd
 @Isolated("compares times")
 @DisplayName("C7 speed of a restore")
-@Tag("full")
 class C07SpeedTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final List<String> INDICES = List.of("logs-1", "logs-2", "logs-3", "orders", "people");

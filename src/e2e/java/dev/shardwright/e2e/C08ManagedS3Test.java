@@ -30,13 +30,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Two clusters of the operator's own and one bucket: one writes its snapshots there, the other one only reads. */
 @EndToEnd
+@Order(EndToEnd.LONG)
 @DisplayName("C8 managed clusters and S3")
-@Tag("full")
 class C08ManagedS3Test {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String BUCKET = "backups";

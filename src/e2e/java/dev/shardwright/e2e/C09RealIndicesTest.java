@@ -18,13 +18,11 @@ import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Indices as people have them: with rollover aliases, allocation filters, blocks, and those of Elasticsearch itself. */
 @EndToEnd
 @DisplayName("C9 real indices")
-@Tag("full")
 class C09RealIndicesTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration FORMATION = Duration.ofMinutes(8);

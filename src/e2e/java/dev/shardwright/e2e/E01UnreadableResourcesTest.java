@@ -13,11 +13,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Resources that the API server accepts and no type of ours can hold, with the operator as it is deployed. */
 @EndToEnd
-@Isolated("kills the operator")
 @DisplayName("E1 one object never harms another")
 class E01UnreadableResourcesTest {
     private static final int LEVELS = 2_000;
@@ -26,8 +24,15 @@ class E01UnreadableResourcesTest {
     @DisplayName(
             "E1 a null and a deeply nested value: other clusters are reconciled, also by an operator that starts later")
     void operatorGoesOn(Spaces spaces, Operator operator) {
-        operator.awaitReady();
         Space space = spaces.open("e1");
+        operator.exclusively(() -> survives(space, operator));
+
+        operator.killAndAwaitNext();
+
+        isReconciled(space, "later");
+    }
+
+    private static void survives(Space space, Operator operator) {
         Map<String, Integer> restarts = restarts(operator);
 
         create(
@@ -41,9 +46,6 @@ class E01UnreadableResourcesTest {
 
         isReconciled(space, "after");
         assertThat(restarts(operator)).isEqualTo(restarts);
-        operator.kill();
-        operator.awaitReady();
-        isReconciled(space, "later");
     }
 
     private static void isReconciled(Space space, String name) {

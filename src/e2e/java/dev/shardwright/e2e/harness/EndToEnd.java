@@ -14,4 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Harness.class)
-public @interface EndToEnd {}
+public @interface EndToEnd {
+    /** For {@code @Order}: classes that take long start first, so that the others run beside them. */
+    int LONGEST = 1;
+
+    int LONG = 2;
+}

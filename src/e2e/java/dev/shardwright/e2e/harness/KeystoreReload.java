@@ -15,7 +15,7 @@ public final class KeystoreReload {
     private KeystoreReload() {}
 
     /** Gives the operator the right, does something, and takes the right away again. */
-    public static void allowed(Operator operator, KubernetesClient client, Runnable body) {
+    public static synchronized void allowed(Operator operator, KubernetesClient client, Runnable body) {
         try (InputStream rights = rights()) {
             client.load(rights).serverSideApply();
             operator.with(FLAG, "true");

@@ -5,15 +5,20 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The operator's own Deployment. */
+/**
+ * The Deployment of the operator. Tests that run at the same time restart it one after the other. All tests must tolerate
+ * a restart of a few seconds, or be {@code @Isolated}.
+ */
 public final class Operator {
     public static final String NAMESPACE = "shardwright-system";
     public static final String CONTAINER = "operator";
@@ -94,6 +99,32 @@ public final class Operator {
         }
     }
 
+    /** Kills it, and waits until the next one leads. That one need not wait until the lease has expired. */
+    public synchronized void killAndAwaitNext() {
+        awaitLeader();
+        kill();
+        lease().delete();
+        awaitLeader();
+    }
+
+    /** No other test restarts the operator while this runs. */
+    public synchronized void exclusively(Runnable body) {
+        awaitLeader();
+        body.run();
+    }
+
+    private void awaitLeader() {
+        awaitReady();
+        Waiting.until("a leader", START, () -> "", () -> {
+            String holder = lease().require().getSpec().getHolderIdentity();
+            return pods().stream().map(Pods::name).anyMatch(holder::startsWith);
+        });
+    }
+
+    private Resource<Lease> lease() {
+        return client.leases().inNamespace(NAMESPACE).withName(DEPLOYMENT);
+    }
+
     private Optional<Pod> victim() {
         return leader().or(() -> pods().stream().findFirst());
     }
@@ -155,7 +186,7 @@ public final class Operator {
     }
 
     /** Sets a variable of its environment, or takes it away when {@code value} is null, and waits for it to be back. */
-    public Operator with(String variable, String value) {
+    public synchronized Operator with(String variable, String value) {
         deployment().edit(d -> new DeploymentBuilder(d)
                 .editSpec()
                 .editTemplate()

@@ -141,13 +141,13 @@ public final class Space implements AutoCloseable {
             return;
         }
         // Pods first: a namespace that is deleted over running pods is looked at again only after half of their grace
-        // period.
+        // period. Nobody needs their data any more, so they get no time to stop.
         client.resources(Kibana.class).inNamespace(name).delete();
         client.resources(ElasticCluster.class).inNamespace(name).delete();
         client.apps().statefulSets().inNamespace(name).delete();
         client.apps().deployments().inNamespace(name).delete();
         client.apps().daemonSets().inNamespace(name).delete();
-        client.pods().inNamespace(name).delete();
+        client.pods().inNamespace(name).withGracePeriod(1).delete();
         Waiting.until("no pods left in " + name, REMOVAL, this::pods, this::isEmpty);
         client.namespaces().withName(name).delete();
         Waiting.until(
