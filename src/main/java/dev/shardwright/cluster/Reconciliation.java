@@ -5,11 +5,10 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.plan.QuantityNotation;
 import dev.shardwright.cluster.security.Credentials;
@@ -18,21 +17,20 @@ import dev.shardwright.kubernetes.ApplyFailure;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /** One reconcile of one cluster without the report: observe, plan, act. */
 public final class Reconciliation {
     private final Observer observer;
-    private final Keeper keeper;
-    private final PlanExecutor actor;
+    private final CredentialsSource credentialsSource;
+    private final PlanExecutor executor;
     private final Planning planning;
     private final PollPolicy polls = new PollPolicy();
     private final CapacityWatch capacity = new CapacityWatch();
 
     /** Manages the credentials of a cluster. */
-    public interface Keeper {
+    public interface CredentialsSource {
         /** The desired credentials, based on the existing ones. */
-        Credentials keep(ElasticCluster cluster, Observation seen, Instant now);
+        Credentials reconcile(ElasticCluster cluster, Observation seen, Instant now);
     }
 
     public interface Planning {
@@ -40,29 +38,24 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    /** Creates a reconcile with these parts. */
-    public Reconciliation(Observer observer, Keeper keeper, PlanExecutor actor) {
-        this(observer, keeper, actor, (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, Set.of()));
-    }
-
-    /** Creates a reconcile with another planner: for additional problems, or for tests without some of the rules. */
-    public Reconciliation(Observer observer, Keeper keeper, PlanExecutor actor, Planning planning) {
+    public Reconciliation(
+            Observer observer, CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
         this.observer = observer;
-        this.keeper = keeper;
-        this.actor = actor;
+        this.credentialsSource = credentialsSource;
+        this.executor = executor;
         this.planning = planning;
     }
 
     public ReconcileResult run(ElasticCluster asked, Instant now) {
         Observation found = observer.observe(asked);
-        ElasticCluster sized = AutoscaledSizes.in(asked, found);
-        Credentials credentials = keeper.keep(sized, found, now);
+        ElasticCluster sized = AutoscaledSizes.applyTo(asked, found);
+        Credentials credentials = credentialsSource.reconcile(sized, found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
-        ElasticCluster cluster = QuantityNotation.in(sized, seen);
-        Plan plan = planning.plan(cluster, seen, credentials.flaws(), now);
-        List<ApplyFailure> failures = actor.act(cluster, seen, plan, credentials);
+        ElasticCluster cluster = QuantityNotation.normalize(sized, seen);
+        Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
+        List<ApplyFailure> failures = executor.act(cluster, seen, plan, credentials);
         List<AutoscalingStatus> sizes = Autoscaler.decide(cluster, seen, plan, now);
-        Interest interest = polls.of(ResourceID.fromResource(cluster), plan);
+        PollMode pollMode = polls.of(ResourceID.fromResource(cluster), plan);
         return new ReconcileResult(
                 cluster,
                 seen,
@@ -70,7 +63,7 @@ public final class Reconciliation {
                 sizes,
                 credentials,
                 failures,
-                interest,
+                pollMode,
                 capacity.of(cluster, seen, plan, now),
                 now);
     }

@@ -31,7 +31,10 @@ final class IndexJson {
 
         /** The filter removes empty lists of aliases. */
         record Index(
-                String state, Optional<Boolean> system, Optional<List<String>> aliases, Optional<Settings> settings) {}
+                String state,
+                Optional<Boolean> system,
+                Optional<List<String>> aliases,
+                Optional<FlatSettings> settings) {}
 
         /**
          * The indices, if the answer has their settings.
@@ -61,9 +64,9 @@ final class IndexJson {
             return list;
         }
 
-        record OnlySettings(Settings settings) {}
+        record OnlySettings(FlatSettings settings) {}
 
-        private static IndexDetails details(String name, Index index, Settings settings) {
+        private static IndexDetails details(String name, Index index, FlatSettings settings) {
             require(index.state.equals("open") || index.state.equals("close"), "an index has an unknown state");
             return new IndexDetails(
                     name,
@@ -147,23 +150,24 @@ final class IndexJson {
     }
 
     /** A refresh ignores unassigned copies. Only the numbers in the answer show this. */
-    record Shards(@JsonProperty("_shards") ClusterJson.Tally tally, Optional<Long> count) {
+    record Shards(@JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Long> count) {
         Done refreshed() {
-            require(tally.failed() == 0, tally.failed() + " of " + tally.total() + " shards failed");
+            require(responses.failed() == 0, responses.failed() + " of " + responses.total() + " shards failed");
             return new Done();
         }
 
         Optional<Long> countedUnlessFrozen() {
-            return tally.total() == 0 ? Optional.empty() : Optional.of(counted());
+            return responses.total() == 0 ? Optional.empty() : Optional.of(counted());
         }
 
         long counted() {
-            require(tally.isComplete() && tally.total() > 0, "not every shard was counted");
+            require(responses.isComplete() && responses.total() > 0, "not every shard was counted");
             return count.orElseThrow(() -> new MalformedAnswerException("count is missing"));
         }
     }
 
-    record Operations(@JsonProperty("_shards") ClusterJson.Tally tally, Optional<Map<String, CountedIndex>> indices) {
+    record Operations(
+            @JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, CountedIndex>> indices) {
         record CountedIndex(String uuid, Map<String, List<Copy>> shards) {}
 
         record Copy(Role routing, Optional<SequenceNumber> seqNo) {}
@@ -173,7 +177,7 @@ final class IndexJson {
         record SequenceNumber(BigInteger maxSeqNo) {}
 
         Map<String, IndexOperations> byIndex() {
-            require(tally.failed() == 0, "not every shard answered");
+            require(responses.failed() == 0, "not every shard answered");
             Map<String, IndexOperations> all = new HashMap<>();
             indices.orElse(Map.of()).forEach((name, index) -> {
                 List<Copy> primaries = index.shards.values().stream()

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The caches of the objects that belong to resources of one kind: one informer for each kind of object. A label of the
@@ -39,10 +38,10 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
      * Adds a cache; the framework starts it.
      *
      * @param selector selects the objects
-     * @param diet removes fields from each object
+     * @param trimmer removes fields from each object
      */
-    public <T extends HasMetadata> void add(Class<T> kind, String selector, Consumer<? super T> diet) {
-        InformerEventSourceConfiguration.Builder<T> informer = InformerConfigurations.on(kind, primary, diet);
+    public <T extends HasMetadata> void add(Class<T> kind, String selector, Consumer<? super T> trimmer) {
+        InformerEventSourceConfiguration.Builder<T> informer = InformerConfigurations.on(kind, primary, trimmer);
         sources.put(
                 kind,
                 new InformerEventSource<>(
@@ -84,8 +83,7 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
 
     /** By label and not by owner: volume claims are kept without their owner, and other objects own the pods. */
     private Set<ResourceID> owner(HasMetadata child) {
-        return Stream.ofNullable(child.getMetadata().getLabels())
-                .flatMap(labels -> Stream.ofNullable(labels.get(label)))
+        return Labels.label(child, label).stream()
                 .map(name -> new ResourceID(name, child.getMetadata().getNamespace()))
                 .collect(Collectors.toSet());
     }

@@ -11,6 +11,7 @@ import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.NewSnapshot;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.ShardRecovery;
@@ -18,7 +19,6 @@ import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.Target;
 import dev.shardwright.elasticsearch.TestClients;
 import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.elasticsearch.Verdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +40,10 @@ class FakeSearchTest {
         search.close();
     }
 
-    private static <T> T granted(Reply<Verdict<T>> reply) {
+    private static <T> T granted(Reply<Outcome<T>> reply) {
         assertThat(reply).isInstanceOf(Reply.Answer.class);
-        assertThat(reply.asOptional().orElseThrow()).isInstanceOf(Verdict.Granted.class);
-        return ((Verdict.Granted<T>) reply.asOptional().orElseThrow()).value();
+        assertThat(reply.asOptional().orElseThrow()).isInstanceOf(Outcome.Accepted.class);
+        return ((Outcome.Accepted<T>) reply.asOptional().orElseThrow()).value();
     }
 
     @Test

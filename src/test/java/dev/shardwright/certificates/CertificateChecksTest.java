@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.certificates.LeafCheck.Reason;
-import dev.shardwright.certificates.SuppliedCertificate.Flaw;
+import dev.shardwright.certificates.SuppliedCertificate.Defect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,24 +50,24 @@ class CertificateChecksTest {
         assertThat(CHECKS.expiresSoon(AUTHORITY, NOW)).isFalse();
         assertThat(CHECKS.expiresSoon(AUTHORITY, NOW.plus(YEAR.multipliedBy(2))))
                 .isTrue();
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW))
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW))
                 .isEmpty();
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW.plus(YEAR)))
-                .contains(Flaw.EXPIRED);
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW.minus(YEAR)))
-                .contains(Flaw.NOT_YET_VALID);
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW.plus(YEAR)))
+                .contains(Defect.EXPIRED);
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW.minus(YEAR)))
+                .contains(Defect.NOT_YET_VALID);
     }
 
     @RepeatedTest(2)
     void suppliedCertificateWithAndWithoutItsPartsAreTwoQuestions() {
-        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).flaw(NOW))
+        assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW))
                 .isEmpty();
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.of("none"))
-                        .flaw(NOW))
-                .contains(Flaw.AUTHORITY_UNREADABLE);
-        assertThat(supplied(Optional.empty(), Optional.empty()).flaw(NOW)).contains(Flaw.KEY_MISSING);
-        assertThat(supplied(Optional.of(TWIN.privateKeyPem()), Optional.empty()).flaw(NOW))
-                .contains(Flaw.KEY_MISMATCH);
+                        .problem(NOW))
+                .contains(Defect.AUTHORITY_UNREADABLE);
+        assertThat(supplied(Optional.empty(), Optional.empty()).problem(NOW)).contains(Defect.KEY_MISSING);
+        assertThat(supplied(Optional.of(TWIN.privateKeyPem()), Optional.empty()).problem(NOW))
+                .contains(Defect.KEY_MISMATCH);
     }
 
     private static Optional<Reason> leaf(String key, Instant at) {

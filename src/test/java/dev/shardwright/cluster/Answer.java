@@ -10,7 +10,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.NodeView;
+import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
@@ -54,8 +54,10 @@ public final class Answer {
         for (NodePool pool : cluster.getSpec().nodePools()) {
             for (int i = 0; i < pool.replicas(); i++) {
                 String name = Names.node(cluster.getMetadata().getName(), pool.name(), i);
-                List<String> roles =
-                        pool.roles().stream().map(NodeRole::word).sorted().toList();
+                List<String> roles = pool.roles().stream()
+                        .map(NodeRole::elasticsearchName)
+                        .sorted()
+                        .toList();
                 answer.node(name, cluster.getSpec().version(), roles);
                 if (pool.isMasterEligible()) {
                     answer.voters.add(id(name));
@@ -76,7 +78,7 @@ public final class Answer {
     }
 
     public Answer node(String name, String version, List<String> roles) {
-        nodes.put(name, new Node(name, id(name), Optional.ofNullable(version), roles));
+        nodes.put(name, new Node(name, id(name), Optional.ofNullable(version), roles, Map.of()));
         disks.put(name, new NodeDisk(name, DISK, DISK));
         return this;
     }
@@ -89,7 +91,7 @@ public final class Answer {
     /** A node that says which pod it runs in. */
     public Answer inPod(String node, String podUid) {
         Node old = nodes.get(node);
-        nodes.put(node, new Node(node, old.id(), old.version(), old.roles(), Map.of(NodeView.POD_ATTRIBUTE, podUid)));
+        nodes.put(node, new Node(node, old.id(), old.version(), old.roles(), Map.of(Member.POD_ATTRIBUTE, podUid)));
         return this;
     }
 
@@ -136,7 +138,10 @@ public final class Answer {
     public Answer shards(String... lines) {
         shards = Shards.of(lines);
         for (ShardCopy copy : shards) {
-            int replicas = (int) shards.stream().filter(copy::isOfSameShard).count() - 1;
+            int replicas = (int) shards.stream()
+                            .filter(other -> isSameShard(copy, other))
+                            .count()
+                    - 1;
             Optional<IndexInfo> before = Optional.ofNullable(indices.get(copy.index()));
             indices.put(
                     copy.index(),
@@ -255,5 +260,9 @@ public final class Answer {
                 counters,
                 detailsAge.map(old -> new Details(
                         now.minus(old), shards, indices, new ClusterSettings(settings), disks, shutdowns, took))));
+    }
+
+    public static boolean isSameShard(ShardCopy one, ShardCopy other) {
+        return one.shard() == other.shard() && one.index().equals(other.index());
     }
 }

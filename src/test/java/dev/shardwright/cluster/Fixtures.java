@@ -5,20 +5,23 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.Deprecations;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Room;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +58,13 @@ public final class Fixtures {
     public static UpgradeFacts upgradeFacts(UpgradeFacts.Index... indices) {
         return new UpgradeFacts(
                 List.of(indices),
-                new Room(List.of(), new Room.Watermark.None(), new Room.Watermark.None(), 1000, 0, "all"),
+                new ClusterCapacity(
+                        List.of(),
+                        new ClusterCapacity.Watermark.None(),
+                        new ClusterCapacity.Watermark.None(),
+                        1000,
+                        0,
+                        "all"),
                 new Deprecations.Reported(List.of()));
     }
 
@@ -188,10 +197,10 @@ public final class Fixtures {
     }
 
     /** A failed poll after earlier good ones. */
-    public static ElasticsearchFacts trouble(Problem problem) {
+    public static ElasticsearchFacts trouble(FailureKind problem) {
         return new ElasticsearchFacts(
                 Optional.of(known(UUID, NODES, ClusterHealth.Status.GREEN)),
-                Optional.of(new Trouble(problem, "it is so", NOW.minusSeconds(30), NOW)));
+                Optional.of(new PollFailure(problem, "it is so", NOW.minusSeconds(30), NOW)));
     }
 
     /** Facts of now. */
@@ -215,7 +224,7 @@ public final class Fixtures {
                 committed,
                 nodes.stream().findFirst(),
                 nodes.stream()
-                        .map(n -> new Node(n, "id-" + n, Optional.of("8.19.21"), roles(n)))
+                        .map(n -> new Node(n, "id-" + n, Optional.of("8.19.21"), roles(n), Map.of()))
                         .toList(),
                 new Votes(List.of(), List.of()),
                 new ClusterHealth(clusterName, status, false, nodes.size(), nodes.size(), 10, 0, 1, lacking, 0, 0),
@@ -229,5 +238,10 @@ public final class Fixtures {
     /** All and one more. */
     public static List<String> and(List<String> all, String more) {
         return Stream.concat(all.stream(), Stream.of(more)).toList();
+    }
+
+    /** The revision for the spec, without secure settings. */
+    public static Revision revision(ElasticCluster cluster, NodePool pool, Optional<PodTemplateSpec> frozen) {
+        return Revision.of(cluster, pool, OptionalInt.empty(), ElasticClusterSpec.REGISTRY, hash -> frozen);
     }
 }

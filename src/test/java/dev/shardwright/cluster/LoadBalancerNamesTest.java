@@ -7,6 +7,7 @@ import dev.shardwright.cluster.resources.PodInputs;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -33,21 +34,22 @@ class LoadBalancerNamesTest {
     void addressesAreAddedToThoseOfTheSpec() {
         ElasticCluster cluster = Fixtures.clusterWith(
                 "http: {service: {type: LoadBalancer}, tls: {subjectAltNames: [search.example.org]}}");
-        ElasticCluster more = LoadBalancerNames.in(cluster, Optional.of(SERVICE));
+        ElasticCluster more = LoadBalancerNames.addTo(cluster, Optional.of(SERVICE));
         assertThat(more.getSpec().http().tls().subjectAltNames())
                 .containsExactly("search.example.org", "a1.elb.example.com", "203.0.113.9");
-        assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst()).revision())
-                .isEqualTo(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst())
+        assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst(), OptionalInt.empty())
+                        .revision())
+                .isEqualTo(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
                         .revision());
     }
 
     @Test
     void othersStayAsTheyAre() {
         ElasticCluster balanced = Fixtures.clusterWith("http: {service: {type: LoadBalancer}}");
-        assertThat(LoadBalancerNames.in(balanced, Optional.empty())).isSameAs(balanced);
-        assertThat(LoadBalancerNames.in(balanced, Optional.of(new ServiceBuilder().build())))
+        assertThat(LoadBalancerNames.addTo(balanced, Optional.empty())).isSameAs(balanced);
+        assertThat(LoadBalancerNames.addTo(balanced, Optional.of(new ServiceBuilder().build())))
                 .isSameAs(balanced);
         ElasticCluster plain = Fixtures.cluster();
-        assertThat(LoadBalancerNames.in(plain, Optional.of(SERVICE))).isSameAs(plain);
+        assertThat(LoadBalancerNames.addTo(plain, Optional.of(SERVICE))).isSameAs(plain);
     }
 }

@@ -8,7 +8,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.BufferedWriter;
@@ -44,12 +44,12 @@ class LargeClusterTest {
             monitor.watch(
                     LARGE,
                     new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()),
-                    Interest.CHANGING);
+                    PollMode.CHANGING);
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> monitor.facts(LARGE).known().isPresent()
-                            || monitor.facts(LARGE).trouble().isPresent());
+                            || monitor.facts(LARGE).pollFailure().isPresent());
             ElasticsearchFacts facts = monitor.facts(LARGE);
-            assertThat(facts.trouble()).isEmpty();
+            assertThat(facts.pollFailure()).isEmpty();
             Details details = UsableFacts.fresh(facts, clock.instant())
                     .flatMap(Known::details)
                     .orElseThrow();

@@ -44,7 +44,7 @@ final class PoolObjects {
 
     // The existing object is no input: the stored result is valid only for one version of it, and a ControllerRevision
     // never changes.
-    private record Follows(OwnerSpec origin, Object what, OptionalInt secureSettings, boolean formed) {}
+    private record Inputs(OwnerSpec origin, Object what, OptionalInt secureSettings, boolean formed) {}
 
     /** The ControllerRevision for new pods of a pool; empty if the pods do not change. */
     Optional<DesiredObject<ControllerRevision>> revision(PoolTarget target) {
@@ -54,7 +54,7 @@ final class PoolObjects {
                     ControllerRevision.class,
                     origin.namespace(),
                     name,
-                    new Follows(origin, name, seen.secureSettings(), false),
+                    new Inputs(origin, name, seen.secureSettings(), false),
                     () -> revision(pool).asRecord(cluster, pool.name()));
         });
     }
@@ -69,7 +69,7 @@ final class PoolObjects {
                 StatefulSet.class,
                 origin.namespace(),
                 Names.statefulSet(origin.name(), target.name()),
-                new Follows(origin, target, seen.secureSettings(), formed),
+                new Inputs(origin, target, seen.secureSettings(), formed),
                 () -> PoolStatefulSet.withOffer(statefulSet(target, existing), formed)));
     }
 
@@ -87,25 +87,29 @@ final class PoolObjects {
     }
 
     /** StatefulSets of an earlier operator version, changed so that new pods cannot form a second cluster. */
-    List<DesiredObject<StatefulSet>> withoutFounding() {
+    List<DesiredObject<StatefulSet>> withoutBootstrapSettings() {
         return seen.statefulSets().stream()
-                .filter(set -> formed && PoolStatefulSet.canFound(set))
+                .filter(set -> formed && PoolStatefulSet.canFormCluster(set))
                 .map(set -> PoolStatefulSet.resized(
                         cluster,
                         Observation.poolOf(set),
                         set,
                         set.getSpec().getReplicas(),
-                        PoolStatefulSet.asleep(set)))
+                        PoolStatefulSet.hibernatedReplicas(set)))
                 .map(set -> DesiredObject.of(StatefulSet.class, PoolStatefulSet.withOffer(set, formed)))
                 .toList();
     }
 
     private StatefulSet statefulSet(PoolTarget target, Optional<StatefulSet> existing) {
         return target.pool()
-                .map(pool ->
-                        PoolStatefulSet.of(cluster, pool, revision(pool), target.replicas(), target.asleep(), existing))
+                .map(pool -> PoolStatefulSet.of(
+                        cluster, pool, revision(pool), target.replicas(), target.hibernatedReplicas(), existing))
                 .orElseGet(() -> PoolStatefulSet.resized(
-                        cluster, target.name(), existing.orElseThrow(), target.replicas(), target.asleep()));
+                        cluster,
+                        target.name(),
+                        existing.orElseThrow(),
+                        target.replicas(),
+                        target.hibernatedReplicas()));
     }
 
     /** ControllerRevision and StatefulSet of a pool are created from the same revision. */

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,7 +20,7 @@ public final class SecureSettingsReload {
     static final Duration MARGIN = Duration.ofMinutes(2);
 
     /** After this time, a node had several attempts. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
     private SecureSettingsReload() {}
 
@@ -41,22 +40,23 @@ public final class SecureSettingsReload {
     /** Whether a node is known to have them: it reported them, or its pod was created well after the change. */
     static boolean has(Pod pod, SecureSettingsChange change) {
         boolean young = Timestamps.created(pod).isAfter(change.at().plus(MARGIN));
-        Map<String, String> annotations =
-                Optional.ofNullable(pod.getMetadata().getAnnotations()).orElse(Map.of());
-        return young || change.mark().equals(annotations.get(Labels.LOADED_CHANGE));
+        return young
+                || Labels.annotation(pod, Labels.LOADED_CHANGE)
+                        .filter(change.mark()::equals)
+                        .isPresent();
     }
 
     /** The times at which nodes that have not reloaded a change are overdue. */
-    static Stream<Instant> turns(Observation seen) {
+    static Stream<Instant> deadlines(Observation seen) {
         return seen.secureSettingsChange().stream()
                 .filter(change -> seen.pods().stream().anyMatch(pod -> !has(pod, change)))
-                .map(change -> change.at().plus(PATIENCE));
+                .map(change -> change.at().plus(GRACE_PERIOD));
     }
 
     /** Whether a node is overdue. A node that never ran reads the settings when it starts. */
     static boolean isOverdue(Pod pod, SecureSettingsChange change, Instant now) {
         return !has(pod, change)
                 && NodeCondition.everRan(pod)
-                && !now.isBefore(change.at().plus(PATIENCE));
+                && !now.isBefore(change.at().plus(GRACE_PERIOD));
     }
 }

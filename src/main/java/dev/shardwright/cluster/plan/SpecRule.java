@@ -17,8 +17,8 @@ import dev.shardwright.cluster.resources.PodFiles;
 import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.ProtectedPodFields;
 import dev.shardwright.cluster.resources.Revision;
-import dev.shardwright.cluster.resources.Settings;
 import dev.shardwright.cluster.resources.TemplateOverlay;
+import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Quantities;
@@ -145,7 +145,7 @@ public enum SpecRule {
             return Optional.empty();
         }
         // If the record is missing, it is unknown whether the nodes could be elected.
-        boolean onlyVoted = roles(set, cluster, seen).contains(NodeRole.VOTING_ONLY.word());
+        boolean onlyVoted = roles(set, cluster, seen).contains(NodeRole.VOTING_ONLY.elasticsearchName());
         // The digest is calculated last, because it takes the most time.
         boolean lost = !onlyVoted
                 && !Observation.revisionOf(set)
@@ -180,7 +180,7 @@ public enum SpecRule {
     }
 
     private static List<Problem> owned(String field, Map<String, Object> config, boolean zones) {
-        return Settings.flatten(config).keySet().stream()
+        return YmlSettings.flatten(config).keySet().stream()
                 .flatMap(key -> OwnedSettings.why(key, zones)
                         .map(why -> invalid(field + ": " + key + " is set by the operator: " + why + "; remove it"))
                         .stream())
@@ -256,10 +256,10 @@ public enum SpecRule {
             if (pool.podTemplate().isEmpty() || isFrozen(pool, cluster, seen)) {
                 continue;
             }
-            TemplateOverlay.flaw(pool.podTemplate())
-                    .ifPresent(flaw -> problems.add(new Problem(
+            TemplateOverlay.problem(pool.podTemplate())
+                    .ifPresent(problem -> problems.add(new Problem(
                             ConditionReason.InvalidPodTemplate,
-                            "spec.nodePools[" + pool.name() + "].podTemplate: " + flaw)));
+                            "spec.nodePools[" + pool.name() + "].podTemplate: " + problem)));
         }
         return problems;
     }

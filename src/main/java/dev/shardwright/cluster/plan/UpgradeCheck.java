@@ -8,12 +8,12 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.resources.RemovedSettings;
-import dev.shardwright.cluster.resources.Settings;
+import dev.shardwright.cluster.resources.YmlSettings;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.Deprecations;
 import dev.shardwright.elasticsearch.Deprecations.Issue;
 import dev.shardwright.elasticsearch.IndexSupport;
 import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.Room;
 import dev.shardwright.elasticsearch.UpgradeFacts;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.ShortList;
@@ -124,7 +124,7 @@ final class UpgradeCheck {
     }
 
     private void removed(String field, Map<String, Object> config) {
-        List<String> gone = Settings.flatten(config).keySet().stream()
+        List<String> gone = YmlSettings.flatten(config).keySet().stream()
                 .filter(key -> RemovedSettings.contain(key, running.major(), wanted.major()))
                 .toList();
         if (!gone.isEmpty()) {
@@ -158,7 +158,7 @@ final class UpgradeCheck {
                 && Stream.concat(
                                 Stream.of(spec.config()),
                                 spec.nodePools().stream().map(NodePool::config))
-                        .flatMap(config -> Settings.flatten(config).keySet().stream())
+                        .flatMap(config -> YmlSettings.flatten(config).keySet().stream())
                         .noneMatch((issue.message() + issue.details())::contains);
     }
 
@@ -172,7 +172,7 @@ final class UpgradeCheck {
                 (text, where) -> into.add(introduction + text + (where.isEmpty() ? "" : " (" + listed(where) + ")")));
     }
 
-    /** Whether {@link #indices} has judged it: Elasticsearch reports each old index, too. */
+    /** Whether {@link #indices} has checked it: Elasticsearch reports each old index, too. */
     private boolean isKnown(Issue issue) {
         return issue.section().equals("index_settings")
                 && issue.message().startsWith("Old index")
@@ -203,13 +203,13 @@ final class UpgradeCheck {
 
     /** Elasticsearch does not allocate replicas to such a node, also not those that it held before its restart. */
     private void disks() {
-        Room room = facts.room();
-        List<String> full = room.disks().stream()
-                .filter(disk -> disk.available() < room.low().free(disk.total()))
+        ClusterCapacity capacity = facts.capacity();
+        List<String> full = capacity.disks().stream()
+                .filter(disk -> disk.available() < capacity.low().free(disk.total()))
                 .map(NodeDisk::node)
                 .sorted()
                 .toList();
-        if (!full.isEmpty() && room.disks().size() > 1) {
+        if (!full.isEmpty() && capacity.disks().size() > 1) {
             obstacles.add("the disks of these nodes are fuller than the low disk watermark: " + listed(full)
                     + ". After a restart, Elasticsearch would not give them their replicas back. Delete data, or increase"
                     + " nodePools[].storage.size");

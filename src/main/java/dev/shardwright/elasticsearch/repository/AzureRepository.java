@@ -1,8 +1,8 @@
 package dev.shardwright.elasticsearch.repository;
 
-import dev.shardwright.api.snapshot.AzureLocation;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.AzureLocation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,17 +42,22 @@ final class AzureRepository implements RepositoryType {
     }
 
     @Override
+    public List<String> credentialKeys() {
+        return List.of("account", "key", "sas_token");
+    }
+
+    @Override
     public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         return Optional.ofNullable(repository.getSpec().azure().credentialsSecretName())
                 .map(secret -> new ClientCredentials(
                         "azure.credentialsSecretName",
                         secret,
                         "azure.client." + client(repository) + ".",
-                        List.of("account", "key", "sas_token")));
+                        credentialKeys()));
     }
 
     @Override
-    public Optional<String> flaw(Map<String, String> secret) {
+    public Optional<String> problem(Map<String, String> secret) {
         boolean isComplete = ClientCredentials.isSet(secret, "account")
                 && (ClientCredentials.isSet(secret, "key") || ClientCredentials.isSet(secret, "sas_token"));
         return isComplete && secret.containsKey("key") != secret.containsKey("sas_token")

@@ -3,9 +3,9 @@ package dev.shardwright.elasticsearch.repository;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.shardwright.api.snapshot.GcsLocation;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.GcsLocation;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -62,14 +62,22 @@ final class GcsRepository implements RepositoryType {
     }
 
     @Override
-    public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
-        return Optional.ofNullable(repository.getSpec().gcs().credentialsSecretName())
-                .map(secret -> new ClientCredentials(
-                        "gcs.credentialsSecretName", secret, "gcs.client." + client(repository) + ".", List.of(KEY)));
+    public List<String> credentialKeys() {
+        return List.of(KEY);
     }
 
     @Override
-    public Optional<String> flaw(Map<String, String> secret) {
+    public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
+        return Optional.ofNullable(repository.getSpec().gcs().credentialsSecretName())
+                .map(secret -> new ClientCredentials(
+                        "gcs.credentialsSecretName",
+                        secret,
+                        "gcs.client." + client(repository) + ".",
+                        credentialKeys()));
+    }
+
+    @Override
+    public Optional<String> problem(Map<String, String> secret) {
         if (!secret.containsKey(KEY)) {
             return Optional.of("needs the key credentials_file: the JSON key of a service account");
         }

@@ -2,9 +2,9 @@ package dev.shardwright.snapshot.clusters;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.workflow.WaitingException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,22 +23,22 @@ public final class TargetCluster {
 
     /** The answer to a request. If there is none, the workflow must wait. */
     public <T> T ask(Function<DataApi, Reply<T>> request) {
-        return clusters.call(site().name(), check, () -> answer(request));
+        return clusters.call(endpoint().name(), check, () -> answer(request));
     }
 
     /** The cluster may have been deleted, or may have another address, since the request started to wait. */
     private <T> T answer(Function<DataApi, Reply<T>> request) {
-        ClusterEndpoint site = site();
-        return switch (request.apply(clusters.connection(site))) {
+        ClusterEndpoint endpoint = endpoint();
+        return switch (request.apply(clusters.connection(endpoint))) {
             case Reply.Answer<T>(var value) -> value;
             case Reply.Failure<T>(var problem, var message) ->
                 throw new WaitingException(
-                        reason(problem), ErrorText.silence(new ClusterResolver.Lookup.Found(site), message));
+                        reason(problem), ErrorText.noAnswer(new ClusterResolver.Lookup.Found(endpoint), message));
         };
     }
 
     /** The reason of the condition for a request without an answer. */
-    public static SnapshotReason reason(Problem problem) {
+    public static SnapshotReason reason(FailureKind problem) {
         return switch (problem) {
             case UNAUTHORIZED, FORBIDDEN -> SnapshotReason.Unauthorized;
             case TLS -> SnapshotReason.CertificateNotTrusted;
@@ -50,18 +50,18 @@ public final class TargetCluster {
     }
 
     /** The answer to a request that must succeed. If the cluster refuses it, the workflow must wait. */
-    public <T> T require(Function<DataApi, Reply<Verdict<T>>> request) {
+    public <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
         return switch (ask(request)) {
-            case Verdict.Granted<T>(var value) -> value;
-            case Verdict.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+            case Outcome.Accepted<T>(var value) -> value;
+            case Outcome.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
         };
     }
 
     /** The address of the cluster. If it is not known, the workflow must wait. */
-    public ClusterEndpoint site() {
+    public ClusterEndpoint endpoint() {
         check.run();
         return switch (lookup.get()) {
-            case ClusterResolver.Lookup.Found(var site) -> site;
+            case ClusterResolver.Lookup.Found(var endpoint) -> endpoint;
             case ClusterResolver.Lookup.Missing(var reason, var message) -> throw new WaitingException(reason, message);
         };
     }

@@ -23,8 +23,11 @@ import java.util.Set;
  */
 record RepositoryReport(SnapshotRepository resource, Registration wanted, int members, Instant now) {
     static final String READY = "Ready";
-    private static final Set<SnapshotReason> STEPS =
-            Set.of(SnapshotReason.Asking, SnapshotReason.Looking, SnapshotReason.Registering, SnapshotReason.Verifying);
+    private static final Set<SnapshotReason> STEPS = Set.of(
+            SnapshotReason.ReadingRegistration,
+            SnapshotReason.CheckingLocation,
+            SnapshotReason.Registering,
+            SnapshotReason.Verifying);
     /** While the repository is verified again, the earlier result is valid for this time. */
     private static final Duration WHILE_VERIFYING = RepositoryWorkflow.LASTS.plusMinutes(2);
 
@@ -41,7 +44,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      * The check is in progress. A recent result for the same spec stays in the condition until there is a new one, also if the
      * last check had to wait: its reason is not written again with each attempt.
      */
-    SnapshotRepositoryStatus underWay(SnapshotReason reason, String message) {
+    SnapshotRepositoryStatus inProgress(SnapshotReason reason, String message) {
         boolean isKnown = verifiedFor(WHILE_VERIFYING).isPresent()
                 || ready().filter(c -> !c.getStatus().equals("True")
                                 && STEPS.stream().noneMatch(step -> step.isOf(c))

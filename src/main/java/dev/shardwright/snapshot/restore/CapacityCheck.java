@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.Room;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.snapshot.verification.Counts;
@@ -49,24 +49,24 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
     }
 
     /** Checks whether the cluster has enough disk space and allows enough shards. Unknown values are not checked. */
-    void check(Optional<Room> there, List<Obstacle> obstacles) {
+    void check(Optional<ClusterCapacity> there, List<Obstacle> obstacles) {
         if (there.isEmpty()) {
             return;
         }
-        Room room = there.get();
-        bytes.filter(b -> b > room.bytesBelowLow())
+        ClusterCapacity capacity = there.get();
+        bytes.filter(b -> b > capacity.bytesBelowLow())
                 .ifPresent(b -> obstacles.add(new Obstacle(
                         SnapshotReason.DiskTooSmall,
                         "the snapshot needs " + Quantities.text(b) + ", and the data nodes have "
-                                + Quantities.text(room.bytesBelowLow())
+                                + Quantities.text(capacity.bytesBelowLow())
                                 + " left below the low disk watermark: enlarge the volumes, add nodes, or restore"
                                 + " fewer indices")));
-        shards.filter(s -> s > room.shardsLeft())
+        shards.filter(s -> s > capacity.shardsLeft())
                 .ifPresent(s -> obstacles.add(new Obstacle(
                         SnapshotReason.TooManyShards,
-                        "the indices have " + s + " shards, and the cluster allows " + room.shardsLeft()
+                        "the indices have " + s + " shards, and the cluster allows " + capacity.shardsLeft()
                                 + " more (cluster.max_shards_per_node): add nodes, or restore fewer indices")));
-        if (room.allocation().equals("none")) {
+        if (capacity.allocation().equals("none")) {
             obstacles.add(new Obstacle(
                     SnapshotReason.AllocationDisabled,
                     "Elasticsearch allocates no shards, because cluster.routing.allocation.enable is none: set it to"

@@ -33,7 +33,7 @@ record Run(Snapshot snapshot, Instant due) {
      */
     static final String EXPIRED = "Expired";
 
-    enum Verdict {
+    enum Result {
         /** All shards are in the snapshot, and the documents were counted. */
         GOOD,
         /** Some shards are missing. */
@@ -80,30 +80,30 @@ record Run(Snapshot snapshot, Instant due) {
         return status().flatMap(s -> Timestamps.parse(s.finishedAt()));
     }
 
-    Verdict verdict() {
+    Result outcome() {
         if (endedAt().isEmpty() || !isReadable()) {
-            return Verdict.UNKNOWN;
+            return Result.UNKNOWN;
         }
         return switch (succeeded().map(Condition::getStatus).orElse("Unknown")) {
-            case "True" -> Verdict.GOOD;
-            case "False" -> SnapshotReason.Partial.isOf(succeeded().get()) ? Verdict.PARTIAL : Verdict.FAILED;
-            default -> Verdict.UNKNOWN;
+            case "True" -> Result.GOOD;
+            case "False" -> SnapshotReason.Partial.isOf(succeeded().get()) ? Result.PARTIAL : Result.FAILED;
+            default -> Result.UNKNOWN;
         };
     }
 
     /** Whether the run is in progress. A Snapshot that is being deleted is not, because it is cancelled. */
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return endedAt().isEmpty() && !snapshot.isMarkedForDeletion();
     }
 
     /** Whether it was successful and is kept. */
     boolean isGood() {
-        return verdict() == Verdict.GOOD && isKept();
+        return outcome() == Result.GOOD && isKept();
     }
 
     /** Whether it was not successful and is kept. */
     boolean isBad() {
-        return (verdict() == Verdict.PARTIAL || verdict() == Verdict.FAILED) && isKept();
+        return (outcome() == Result.PARTIAL || outcome() == Result.FAILED) && isKept();
     }
 
     private boolean isKept() {

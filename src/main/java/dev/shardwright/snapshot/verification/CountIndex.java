@@ -2,8 +2,8 @@ package dev.shardwright.snapshot.verification;
 
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
+import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Verdict;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,8 @@ public record CountIndex(String name, int shards, Moment moment) {
         return whole(
                 api,
                 before -> with(refreshedCount(api), documents -> switch (moment) {
-                    case Before -> Reply.answer(tally(documents, before));
-                    case After -> whole(api, after -> Reply.answer(tally(documents, after)));
+                    case Before -> Reply.answer(count(documents, before));
+                    case After -> whole(api, after -> Reply.answer(count(documents, after)));
                 }));
     }
 
@@ -42,25 +42,25 @@ public record CountIndex(String name, int shards, Moment moment) {
                 .orElseGet(() -> Reply.answer(new Counted.Not("at least one primary shard is missing"))));
     }
 
-    private static Counted tally(long documents, IndexOperations operations) {
-        return new Counted.Of(new Tally(operations.uuid(), documents, operations.operations()));
+    private static Counted count(long documents, IndexOperations operations) {
+        return new Counted.Of(new DocumentCount(operations.uuid(), documents, operations.operations()));
     }
 
-    private Reply<Verdict<Optional<IndexOperations>>> operations(DataApi api) {
-        return Verdict.map(api.operations(List.of(name)), all -> Optional.ofNullable(all.get(name)));
+    private Reply<Outcome<Optional<IndexOperations>>> operations(DataApi api) {
+        return Outcome.map(api.operations(List.of(name)), all -> Optional.ofNullable(all.get(name)));
     }
 
-    private Reply<Verdict<Long>> refreshedCount(DataApi api) {
-        return Verdict.then(api.refresh(name), done -> api.count(name));
+    private Reply<Outcome<Long>> refreshedCount(DataApi api) {
+        return Outcome.then(api.refresh(name), done -> api.count(name));
     }
 
     /** If the cluster refuses the request, the index cannot be counted. */
-    private static <A> Reply<Counted> with(Reply<Verdict<A>> reply, Function<A, Reply<Counted>> then) {
+    private static <A> Reply<Counted> with(Reply<Outcome<A>> reply, Function<A, Reply<Counted>> then) {
         return switch (reply) {
-            case Reply.Failure<Verdict<A>>(var problem, var message) -> Reply.failure(problem, message);
-            case Reply.Answer<Verdict<A>>(Verdict.Refused<A>(var why)) ->
+            case Reply.Failure<Outcome<A>>(var problem, var message) -> Reply.failure(problem, message);
+            case Reply.Answer<Outcome<A>>(Outcome.Refused<A>(var why)) ->
                 Reply.answer(why.type().equals(CLOSED) ? Counted.CLOSED : new Counted.Not(ErrorText.of(why)));
-            case Reply.Answer<Verdict<A>>(Verdict.Granted<A>(var value)) -> then.apply(value);
+            case Reply.Answer<Outcome<A>>(Outcome.Accepted<A>(var value)) -> then.apply(value);
         };
     }
 }

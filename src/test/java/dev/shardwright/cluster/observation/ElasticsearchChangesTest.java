@@ -3,8 +3,8 @@ package dev.shardwright.cluster.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepTrouble;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
@@ -12,7 +12,7 @@ import dev.shardwright.elasticsearch.ElasticsearchStep.ClearVotingExclusions;
 import dev.shardwright.elasticsearch.ElasticsearchStep.Drain;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ExcludeFromVoting;
 import dev.shardwright.elasticsearch.ElasticsearchStep.ForgetShutdown;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Target;
 import dev.shardwright.simulation.VirtualClock;
@@ -49,21 +49,21 @@ class ElasticsearchChangesTest {
 
     @Test
     void readsDetailsOnlyWhileSomethingChangesAndSettingsBeforeShards() {
-        settle(Interest.ACTIVE);
+        settle(PollMode.ACTIVE);
         assertThat(details()).isEmpty();
-        watch(Interest.CHANGING);
+        watch(PollMode.CHANGING);
         time.advance(Duration.ZERO);
         assertThat(fake.names())
                 .containsExactly("health", "settings", "state", "indices", "disks", "sizes", "shutdowns");
         assertThat(details()).isPresent();
-        watch(Interest.ACTIVE);
+        watch(PollMode.ACTIVE);
         time.advance(SECOND);
         assertThat(details()).isEmpty();
     }
 
     @Test
     void putsTheDetailsTogether() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         Details details = details().orElseThrow();
         assertThat(details.at()).isEqualTo(time.instant());
         assertThat(details.shards()).singleElement().satisfies(shard -> {
@@ -78,7 +78,7 @@ class ElasticsearchChangesTest {
     @Test
     void aSizeIsKnownOnlyOfTheCopyThatToldIt() {
         fake.shardsOn = Set.of("d-1");
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         assertThat(details().orElseThrow().shards())
                 .extracting(ShardCopy::bytes)
                 .containsExactly(Optional.empty());
@@ -87,7 +87,7 @@ class ElasticsearchChangesTest {
     @Test
     void anIndexThatIsNotToldIsNotGuessed() {
         fake.indices = List.of();
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         assertThat(details().orElseThrow().indices()).isEmpty();
         assertThat(details().orElseThrow().shards())
                 .extracting(ShardCopy::index)
@@ -96,7 +96,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void sizesAreNoNewsAndShardsThatMovedAre() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         fake.shardSize = Optional.of(78L);
         time.advance(SECOND);
         assertThat(news).isEmpty();
@@ -108,19 +108,19 @@ class ElasticsearchChangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"health", "settings", "state", "indices", "disks", "sizes", "shutdowns"})
     void withoutAnyOnePartThereAreNoFacts(String part) {
-        settle(Interest.CHANGING);
-        fake.failures.put(part, Problem.TIMED_OUT);
+        settle(PollMode.CHANGING);
+        fake.failures.put(part, FailureKind.TIMED_OUT);
         time.advance(SECOND);
         assertThat(facts().fresh(time.instant(), Duration.ofMinutes(1))).isEmpty();
         fake.failures.clear();
         time.advance(SECOND);
         assertThat(details()).isPresent();
-        assertThat(facts().trouble()).isEmpty();
+        assertThat(facts().pollFailure()).isEmpty();
     }
 
     @Test
     void stepsAreTakenAtOnceAndEverythingIsReadAfterwards() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(DRAIN);
         assertThat(fake.names()).as("the caller does not wait").isEmpty();
         time.advance(Duration.ZERO);
@@ -130,11 +130,11 @@ class ElasticsearchChangesTest {
 
     @Test
     void detailsAreUnknownFromTheRequestUntilTheyAreReadAgain() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(DRAIN);
         assertThat(details()).isEmpty();
         assertThat(facts().known()).as("the rest stays").isPresent();
-        fake.failures.put("disks", Problem.BUSY);
+        fake.failures.put("disks", FailureKind.BUSY);
         time.advance(Duration.ZERO);
         assertThat(details()).as("the poll after the steps failed").isEmpty();
         fake.failures.clear();
@@ -144,7 +144,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void aPollThatBeganBeforeTheStepsDoesNotBringDetailsBack() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         List<Boolean> unknown = new ArrayList<>();
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("state") && !fake.names().contains("drain")) {
@@ -162,7 +162,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void factsThatMeanTheSameAreNewsAfterSteps() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(List.of(new ForgetShutdown("id")));
         time.advance(Duration.ZERO);
         assertThat(news).hasSize(1);
@@ -172,8 +172,8 @@ class ElasticsearchChangesTest {
 
     @Test
     void theWaitForFactsEndsWithAGoodPollOnly() {
-        settle(Interest.ACTIVE);
-        fake.failures.put("view", Problem.BUSY);
+        settle(PollMode.ACTIVE);
+        fake.failures.put("view", FailureKind.BUSY);
         time.advance(SECOND);
         news.clear();
         request(List.of(new ForgetShutdown("id")));
@@ -186,27 +186,27 @@ class ElasticsearchChangesTest {
 
     @Test
     void nothingIsClearedOverAnExclusionThatCameMeanwhile() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         VotingExclusion ours = new VotingExclusion("id-m-1", "m-1");
         VotingExclusion theirs = new VotingExclusion("id-x", "x");
         fake.exclusions = List.of(ours, theirs);
         request(List.of(new ClearVotingExclusions(Set.of(ours), List.of())));
         time.advance(Duration.ZERO);
         assertThat(fake.count("clear")).isZero();
-        assertThat(facts().stepTrouble().orElseThrow().message())
+        assertThat(facts().stepFailure().orElseThrow().message())
                 .isEqualTo(
                         "Clearing voting exclusions failed: another client has just excluded x from voting. This exclusion is kept.");
 
         request(List.of(new ClearVotingExclusions(Set.of(ours, theirs), List.of("x"))));
         time.advance(SECOND);
         assertThat(fake.names()).containsSubsequence("clear", "exclude");
-        assertThat(facts().stepTrouble()).isEmpty();
+        assertThat(facts().stepFailure()).isEmpty();
     }
 
     @Test
     void nothingIsClearedWhenTheExclusionsCannotBeRead() {
-        settle(Interest.CHANGING);
-        fake.failures.put("view", Problem.TIMED_OUT);
+        settle(PollMode.CHANGING);
+        fake.failures.put("view", FailureKind.TIMED_OUT);
         request(List.of(new ClearVotingExclusions(Set.of(), List.of())));
         time.advance(Duration.ZERO);
         assertThat(fake.count("clear")).isZero();
@@ -214,28 +214,28 @@ class ElasticsearchChangesTest {
 
     @Test
     void aStepThatFailsEndsTheRequestAndIsToldUntilOneSucceeds() {
-        settle(Interest.CHANGING);
-        fake.failures.put("exclude", Problem.FORBIDDEN);
+        settle(PollMode.CHANGING);
+        fake.failures.put("exclude", FailureKind.FORBIDDEN);
         request(List.of(new ExcludeFromVoting("m-0"), new Drain(Set.of())));
         time.advance(Duration.ZERO);
         assertThat(fake.count("drain")).isZero();
-        StepTrouble trouble = facts().stepTrouble().orElseThrow();
+        StepFailure trouble = facts().stepFailure().orElseThrow();
         assertThat(trouble.message()).isEqualTo("Excluding from voting: m-0 failed: exclude was refused.");
         assertThat(trouble.at()).isEqualTo(time.instant());
         assertThat(details()).as("the facts are read all the same").isPresent();
         time.advance(SECOND.multipliedBy(10));
-        assertThat(facts().stepTrouble()).contains(trouble);
+        assertThat(facts().stepFailure()).contains(trouble);
 
         fake.failures.clear();
         request(DRAIN);
         time.advance(Duration.ZERO);
-        assertThat(facts().stepTrouble()).isEmpty();
+        assertThat(facts().stepFailure()).isEmpty();
     }
 
     @Test
     void stepsThatFailAgainAndAgainAreNoStorm() {
-        settle(Interest.CHANGING);
-        fake.failures.put("drain", Problem.FORBIDDEN);
+        settle(PollMode.CHANGING);
+        fake.failures.put("drain", FailureKind.FORBIDDEN);
         request(DRAIN);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
@@ -247,15 +247,15 @@ class ElasticsearchChangesTest {
     /** Nothing can be done where no node runs, and that is told as ever; nobody is asked for long. */
     @Test
     void stepsWhereNoNodeRunsAreTriedAndFail() {
-        fake.failure = Optional.of(Problem.NO_ENDPOINT);
-        fake.failures.put("drain", Problem.NO_ENDPOINT);
-        settle(Interest.CHANGING);
+        fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
+        fake.failures.put("drain", FailureKind.NO_ENDPOINT);
+        settle(PollMode.CHANGING);
         news.clear();
         time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
         request(DRAIN);
         time.advance(Duration.ZERO);
-        assertThat(facts().stepTrouble()).isPresent();
+        assertThat(facts().stepFailure()).isPresent();
         assertThat(news).hasSize(1);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
@@ -270,7 +270,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void aBugInAStepIsAStepThatFailed() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("drain")) {
                 throw new IllegalStateException("bug");
@@ -278,13 +278,13 @@ class ElasticsearchChangesTest {
         });
         request(DRAIN);
         time.advance(Duration.ZERO);
-        assertThat(facts().stepTrouble().orElseThrow().message()).contains("IllegalStateException");
+        assertThat(facts().stepFailure().orElseThrow().message()).contains("IllegalStateException");
         assertThat(details()).isPresent();
     }
 
     @Test
     void aNewRequestReplacesOneThatHasNotBegun() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(List.of(new ForgetShutdown("id")));
         request(DRAIN);
         time.advance(Duration.ZERO);
@@ -294,7 +294,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void stepsThatHadToWaitTooLongAreDroppedAndFactsComeBack() {
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("disks") && fake.count("disks") == 1) {
                 request(DRAIN);
@@ -310,7 +310,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void afterStepsAQuietClusterIsReadInFull() {
-        settle(Interest.STEADY);
+        settle(PollMode.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
         time.advance(Duration.ZERO);
         assertThat(fake.names()).containsExactly("exclude", "health", "view");
@@ -318,7 +318,7 @@ class ElasticsearchChangesTest {
 
     @Test
     void furtherStepsOnAQuietClusterNeedNotWaitForItsNextPoll() {
-        settle(Interest.STEADY);
+        settle(PollMode.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
         time.advance(Duration.ZERO);
         request(DRAIN);
@@ -332,7 +332,7 @@ class ElasticsearchChangesTest {
     void nothingIsDoneToAClusterThatIsNotWatched() {
         request(DRAIN);
         time.advance(SECOND);
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         request(DRAIN);
         monitor.forget(ES);
         time.advance(SECOND);
@@ -348,7 +348,7 @@ class ElasticsearchChangesTest {
                 time.advance(SECOND.multipliedBy(12));
             }
         });
-        settle(Interest.CHANGING);
+        settle(PollMode.CHANGING);
         Instant end = time.instant().plus(Duration.ofMinutes(4));
         while (time.instant().isBefore(end)) {
             time.advance(SECOND);
@@ -361,14 +361,14 @@ class ElasticsearchChangesTest {
     }
 
     /** Watches until the first poll is done, and counts from there. */
-    private void settle(Interest interest) {
+    private void settle(PollMode interest) {
         watch(interest);
         time.advance(Duration.ZERO);
         fake.requests.clear();
         news.clear();
     }
 
-    private void watch(Interest interest) {
+    private void watch(PollMode interest) {
         monitor.watch(ES, TARGET, interest);
     }
 

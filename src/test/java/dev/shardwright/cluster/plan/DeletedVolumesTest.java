@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,7 +83,7 @@ class DeletedVolumesTest {
                 .pod("es-data-2", p -> p.unschedulable("no room"))
                 .says(a -> a.without("es-data-2"));
         assertThat(scene.holds("es-data-2")).contains(NodeRule.DataWouldBeLost);
-        assertThat(scene.failing(Problem.TIMED_OUT).replaced()).doesNotContain("es-data-2");
+        assertThat(scene.failing(FailureKind.TIMED_OUT).replaced()).doesNotContain("es-data-2");
     }
 
     @Test
@@ -93,7 +93,7 @@ class DeletedVolumesTest {
             assertThat(problem.reason()).isEqualTo(ConditionReason.DataWouldBeLost);
             assertThat(problem.message()).startsWith("spec.hibernate: the volume claims of es-data-1 were deleted");
         });
-        assertThat(scene.plan().isAsleep()).isFalse();
+        assertThat(scene.plan().isHibernated()).isFalse();
     }
 
     @Test

@@ -9,7 +9,7 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ class GeneralRulesTest {
                     assertThat(n.blockedBy()).contains(NodeRule.Stalled);
                     assertThat(n.message()).contains("there is no Secret mine");
                 });
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
     }
 
     static Stream<Arguments> unknowns() {
@@ -98,8 +98,8 @@ class GeneralRulesTest {
 
     /** #1447: an error was read as "drained". The last good facts do not count once a poll has failed. */
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void errorReadAsDrained_opensearch1447(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void errorReadAsDrained_opensearch1447(FailureKind problem) {
         for (Supplier<Scene> scene : List.<Supplier<Scene>>of(GeneralRulesTest::removal, GeneralRulesTest::restart)) {
             Scene good = scene.get().failing(problem);
             assertUntouched(good);
@@ -122,7 +122,7 @@ class GeneralRulesTest {
                 .filteredOn(n -> n.intent() == Intent.Remove || n.intent() == Intent.Restart)
                 .isNotEmpty()
                 .allSatisfy(n -> assertThat(n.blockedBy()).isPresent());
-        assertThat(plan.effects()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
+        assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
         assertThat(plan.elasticsearchSteps()).isEmpty();
         plan.pools().forEach(p -> assertThat(p.replicas()).isEqualTo((int)
                 plan.nodes().stream().filter(n -> n.pool().equals(p.name())).count()));
@@ -136,7 +136,7 @@ class GeneralRulesTest {
         assertThat(creation().wantsWith(paused).holds("es-data-2")).contains(NodeRule.Paused);
         Plan plan = removal().wantsWith(paused).plan();
         assertThat(plan.elasticsearchSteps()).isEmpty();
-        assertThat(plan.effects()).isEmpty();
+        assertThat(plan.actions()).isEmpty();
         assertThat(plan.mayAct()).isFalse();
         assertThat(removal().wantsWith(paused).sizes()).containsEntry("data", 3);
     }
@@ -157,7 +157,7 @@ class GeneralRulesTest {
         Scene scene = removal().says(a -> a.uuid(Fixtures.OTHER_UUID));
         assertThat(scene.holds("es-data-2")).contains(NodeRule.Stalled);
         assertThat(scene.plan().problems())
-                .extracting(dev.shardwright.cluster.plan.Problem::reason)
+                .extracting(Problem::reason)
                 .containsExactly(ConditionReason.ClusterIdentityChanged);
     }
 

@@ -15,6 +15,7 @@ import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.elasticsearch.ClusterHealth.Status;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -57,8 +58,8 @@ class KubernetesActionPlannerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(dev.shardwright.elasticsearch.Problem.class)
-    void labelsNothingWithoutProof(dev.shardwright.elasticsearch.Problem problem) {
+    @EnumSource(FailureKind.class)
+    void labelsNothingWithoutProof(FailureKind problem) {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         World world = new World(known).statefulSets().claims(Optional.empty());
         for (ElasticsearchFacts facts : List.of(
@@ -274,17 +275,17 @@ class KubernetesActionPlannerTest {
     }
 
     private static Revision revision(ElasticCluster of, String pool) {
-        return Revision.of(of, of.getSpec().pool(pool).orElseThrow(), Optional.empty());
+        return Fixtures.revision(of, of.getSpec().pool(pool).orElseThrow(), Optional.empty());
     }
 
     private static List<KubernetesAction> effects(ElasticCluster of, World world) {
-        return Planner.plan(of, world.see(), NOW).effects();
+        return Planner.plan(of, world.see(), NOW).actions();
     }
 
     private List<String> labelled(World world) {
         return effects(cluster, world).stream()
-                .filter(KubernetesAction.ShapeClaim.class::isInstance)
-                .map(e -> ((KubernetesAction.ShapeClaim) e).shaped().getMetadata())
+                .filter(KubernetesAction.UpdateClaim.class::isInstance)
+                .map(e -> ((KubernetesAction.UpdateClaim) e).desired().getMetadata())
                 .filter(m -> m.getLabels().get(Labels.CLUSTER_UUID).equals(Labels.uuidAsLabel(UUID)))
                 .map(ObjectMeta::getName)
                 .toList();

@@ -21,7 +21,7 @@ final class Store {
     /** Hashing passwords takes its time: once is enough. */
     private static final List<Secret> USERS = usersOnly();
 
-    private final CredentialsKeeper keeper = new CredentialsKeeper();
+    private final CredentialsManager keeper = new CredentialsManager();
 
     ElasticCluster cluster = Fixtures.cluster();
     Instant now = NOW;
@@ -36,12 +36,12 @@ final class Store {
 
     /** A pass of a keeper for a cluster without repositories and Kibanas. */
     static Credentials keep(
-            CredentialsKeeper keeper,
+            CredentialsManager keeper,
             ElasticCluster cluster,
             Map<String, Secret> stored,
             Map<String, Secret> users,
             Instant now) {
-        return keeper.keep(
+        return keeper.reconcile(
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
@@ -54,7 +54,7 @@ final class Store {
     }
 
     private static List<Secret> usersOnly() {
-        return keep(new CredentialsKeeper(), Fixtures.cluster(), Map.of(), Map.of(), NOW).secrets().stream()
+        return keep(new CredentialsManager(), Fixtures.cluster(), Map.of(), Map.of(), NOW).secrets().stream()
                 .filter(s -> s.getMetadata().getName().matches("es-.*-user|es-file-realm"))
                 .toList();
     }
@@ -67,7 +67,7 @@ final class Store {
     }
 
     Credentials keep() {
-        return keeper.keep(
+        return keeper.reconcile(
                 cluster,
                 name -> Optional.ofNullable(own.get(name)),
                 name -> Optional.ofNullable(users.get(name)),

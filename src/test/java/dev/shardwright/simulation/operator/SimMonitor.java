@@ -2,11 +2,11 @@ package dev.shardwright.simulation.operator;
 
 import dev.shardwright.cluster.observation.ClusterReadings;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.Trouble;
-import dev.shardwright.cluster.observation.ElasticsearchMonitor.Interest;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.simulation.Fault;
 import dev.shardwright.simulation.SeededRandom;
@@ -34,7 +34,7 @@ final class SimMonitor implements ElasticsearchSteps {
     private final ClusterReadings readings;
     private final Queue<ElasticsearchStep> steps = new ArrayDeque<>();
     private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
-    private Interest interest = Interest.STEADY;
+    private PollMode interest = PollMode.STEADY;
     private long requestedAt;
     private int requests;
     private int timer;
@@ -67,7 +67,7 @@ final class SimMonitor implements ElasticsearchSteps {
         return facts;
     }
 
-    void watch(List<String> endpoints, Interest wanted) {
+    void watch(List<String> endpoints, PollMode wanted) {
         api.ask(endpoints);
         boolean closer = wanted.compareTo(interest) > 0;
         boolean first = !watched;
@@ -121,13 +121,13 @@ final class SimMonitor implements ElasticsearchSteps {
 
     private void take(ElasticsearchStep step) {
         interruptions.between("take " + step);
-        if (step.take(api) instanceof Reply.Failure) {
+        if (step.execute(api) instanceof Reply.Failure) {
             steps.clear();
         }
         clock.after(
                 random.between(5, 200),
                 () -> operator.alive(this, () -> {
-                    readings.distrust();
+                    readings.invalidate();
                     begin();
                 }));
     }
@@ -139,8 +139,8 @@ final class SimMonitor implements ElasticsearchSteps {
             clock.after(
                     TIME_OUT,
                     () -> operator.alive(this, () -> {
-                        readings.distrust();
-                        publish(troubled(Problem.TIMED_OUT), asked);
+                        readings.invalidate();
+                        publish(troubled(FailureKind.TIMED_OUT), asked);
                     }));
             return;
         }
@@ -164,7 +164,7 @@ final class SimMonitor implements ElasticsearchSteps {
     }
 
     private long pause() {
-        int interval = interest == Interest.STEADY ? 10_000 : 1_000;
+        int interval = interest == PollMode.STEADY ? 10_000 : 1_000;
         int jitter = random.between(0, interval / 10);
         return (long) interval + jitter;
     }
@@ -176,9 +176,9 @@ final class SimMonitor implements ElasticsearchSteps {
                 : new ElasticsearchFacts(readings.known(), Optional.empty());
     }
 
-    private ElasticsearchFacts troubled(Problem problem) {
+    private ElasticsearchFacts troubled(FailureKind problem) {
         Instant now = clock.instant();
-        Instant since = facts.trouble().map(Trouble::since).orElse(now);
-        return new ElasticsearchFacts(facts.known(), Optional.of(new Trouble(problem, "simulated", since, now)));
+        Instant since = facts.pollFailure().map(PollFailure::since).orElse(now);
+        return new ElasticsearchFacts(facts.known(), Optional.of(new PollFailure(problem, "simulated", since, now)));
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.Problem;
+import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -54,7 +54,7 @@ class RepositoryWorkflowTest {
     void repositoryIsRegisteredThenVerified() {
         ready();
         assertThat(world.written.stream().map(s -> s.conditions().getFirst().getReason()))
-                .containsExactly("Asking", "Looking", "Registering", "Verifying", "Verified");
+                .containsExactly("ReadingRegistration", "CheckingLocation", "Registering", "Verifying", "Verified");
         assertThat(world.changes())
                 .as("first read-only, to find out who has written there")
                 .containsExactly("putReadOnly", "putRepository");
@@ -86,8 +86,8 @@ class RepositoryWorkflowTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Problem.class)
-    void silentClusterIsAskedAgainSoonAndTheReasonIsTold(Problem problem) {
+    @EnumSource(FailureKind.class)
+    void silentClusterIsAskedAgainSoonAndTheReasonIsTold(FailureKind problem) {
         world.silent = "repository";
         world.problem = problem;
         world.pass();

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.Room;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
@@ -37,7 +37,7 @@ class PreflightCheckTest {
         return PreflightCheck.of(restore.getSpec(), Scenes.PLACE, facts, counts);
     }
 
-    private static RestoreFacts on(RestoreFacts facts, Room room) {
+    private static RestoreFacts on(RestoreFacts facts, ClusterCapacity room) {
         return new RestoreFacts(
                 facts.snapshot(),
                 facts.bytes(),
@@ -57,7 +57,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 streams,
                 aliases,
-                facts.room(),
+                facts.capacity(),
                 facts.features());
     }
 
@@ -69,7 +69,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 facts.streams(),
                 facts.aliases(),
-                facts.room(),
+                facts.capacity(),
                 facts.features());
     }
 
@@ -264,7 +264,7 @@ class PreflightCheckTest {
     // ---- index lifecycle policies
 
     private static Counts of(int created, String policy) {
-        IndexCount a = Scenes.exactly(3).from(new IndexOrigin(created, policy));
+        IndexCount a = Scenes.exactly(3).from(new IndexOrigin(created, policy, Map.of(), Map.of(), null));
         return new Counts("s", List.of(), Map.of("a", a, "b", Scenes.exactly(5)));
     }
 
@@ -474,7 +474,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 facts.streams(),
                 facts.aliases(),
-                facts.room(),
+                facts.capacity(),
                 Optional.empty());
     }
 
@@ -516,7 +516,7 @@ class PreflightCheckTest {
         List<String> notes = check(
                         Views.restore("lifecyclePolicies: Keep"),
                         FINE,
-                        Optional.of(from(new IndexOrigin(8_190_299, "logs-90d"))))
+                        Optional.of(from(new IndexOrigin(8_190_299, "logs-90d", Map.of(), Map.of(), null))))
                 .preflight()
                 .notes();
         assertThat(notes)

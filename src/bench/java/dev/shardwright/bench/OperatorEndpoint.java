@@ -1,0 +1,67 @@
+package dev.shardwright.bench;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+
+/** The operator's own HTTP port: health and metrics. */
+record OperatorEndpoint(String host, int port) {
+    private static final int PORT = 8080;
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+
+    private static final Pattern RECONCILES = Pattern.compile(
+            "^operator_sdk_reconciliations_success_total\\{.*kind=\"ElasticCluster\".*} (\\S+)$", Pattern.MULTILINE);
+
+    /** That of a pod; pods can be reached from this host. */
+    static OperatorEndpoint of(String address) {
+        return new OperatorEndpoint(address, PORT);
+    }
+
+    boolean ready() {
+        return get("/q/health/ready").isPresent();
+    }
+
+    /**
+     * How many clusters this process has reconciled. All are in its queue from the start, so the first reconcile of each
+     * comes before the second one of any.
+     */
+    long clustersSeen() {
+        return get("/q/metrics").stream()
+                .flatMap(text -> RECONCILES.matcher(text).results())
+                .mapToLong(match -> (long) Double.parseDouble(match.group(1)))
+                .sum();
+    }
+
+    /** The heap after the last full collection, in bytes. */
+    OptionalDouble liveHeap() {
+        return get("/q/metrics").stream()
+                .flatMap(String::lines)
+                .filter(line -> line.startsWith("jvm_gc_live_data_size_bytes"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .findFirst();
+    }
+
+    /** Empty unless it answers, and well. */
+    private Optional<String> get(String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + path))
+                .timeout(PATIENCE)
+                .build();
+        try {
+            HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+            return Optional.of(response).filter(r -> r.statusCode() == 200).map(HttpResponse::body);
+        } catch (IOException notYet) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+}
