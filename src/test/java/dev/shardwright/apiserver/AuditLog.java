@@ -42,7 +42,8 @@ public final class AuditLog {
     private void catchUp(long from) {
         String own = "/version?mark=" + marks.incrementAndGet() + ".";
         request.accept(own);
-        await().atMost(Duration.ofSeconds(30))
+        await().dontCatchUncaughtExceptions()
+                .atMost(Duration.ofSeconds(30))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> linesSince(from).stream().anyMatch(line -> line.contains(own)));
@@ -57,6 +58,7 @@ public final class AuditLog {
         catchUp(size());
         return linesSince(mark).stream()
                 .filter(line -> line.contains(userAgent)) // reading all of them as JSON would take long
+                .filter(line -> line.startsWith("{\"kind\"")) // a mark can be inside of a line
                 .map(AuditLog::call)
                 .filter(call -> call.userAgent().equals(userAgent))
                 .toList();

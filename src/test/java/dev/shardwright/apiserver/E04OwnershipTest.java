@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** An object with our labels or with one of our names is not ours for that. */
 @DisplayName("E4 ours is proven, not labelled")
+@Controllers(ElasticCluster.class)
 class E04OwnershipTest extends OperatorTest {
     private static final String EDITOR = "editor";
 
@@ -215,6 +216,7 @@ class E04OwnershipTest extends OperatorTest {
         settle();
         client.resource(live("es")).delete();
         patiently().until(() -> live("es") == null);
+        catchUp();
         children("es").forEach(child -> change(child, m -> m.setOwnerReferences(List.of())));
         List<HasMetadata> left = children("es");
         create("es", SMALL);
@@ -336,7 +338,7 @@ class E04OwnershipTest extends OperatorTest {
         create("es", SMALL);
         settle();
         Map<String, String> before = secret("es-elastic-user").getMetadata().getAnnotations();
-        client.resource(secret("es-elastic-user")).edit(s -> new SecretBuilder(s)
+        edit(secret("es-elastic-user"), s -> new SecretBuilder(s)
                 .addToStringData("password", "summer-2026")
                 .build());
         settle();
@@ -370,7 +372,7 @@ class E04OwnershipTest extends OperatorTest {
                         .withStatus(null)
                         .build())
                 .create();
-        client.resource(made).editStatus(c -> new PersistentVolumeClaimBuilder(c)
+        editStatus(made, c -> new PersistentVolumeClaimBuilder(c)
                 .withNewStatus()
                 .withPhase("Bound")
                 .endStatus()
@@ -446,16 +448,14 @@ class E04OwnershipTest extends OperatorTest {
                         .addNewSubject("", "ServiceAccount", EDITOR, namespace)
                         .build())
                 .create();
+        server.awaitRight(ApiServer.user(namespace, EDITOR), "create", Secret.class, namespace);
         return server.clientAs(namespace, EDITOR);
     }
 
     private void change(HasMetadata object, Consumer<ObjectMeta> change) {
-        patiently().until(() -> {
-            client.resource(object).edit(o -> {
-                change.accept(o.getMetadata());
-                return o;
-            });
-            return true;
+        edit(object, o -> {
+            change.accept(o.getMetadata());
+            return o;
         });
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The life of a Kibana, with a real API server and a cluster outside. The test plays the controller of Deployments. */
+@Controllers({SnapshotRepository.class, Snapshot.class, Kibana.class, ElasticCluster.class})
 class KibanaApiServerTest extends OperatorTest {
     private static final String REPOSITORY =
             "external: {url: '%s', credentialsSecretName: login}\nfs: {location: /snap}";
@@ -39,6 +41,7 @@ class KibanaApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         search.close();
     }
 
@@ -215,7 +218,7 @@ class KibanaApiServerTest extends OperatorTest {
         config.getData().keySet().forEach(key -> changed.put(key, "server.port: 80"));
         changed.put("pod-template.json", template.replace("kibana/kibana", "mine"));
         changed.put("trusted-authorities", text(config, "trusted-authorities"));
-        client.resource(config).edit(secret -> {
+        edit(config, secret -> {
             secret.setStringData(changed);
             return secret;
         });
@@ -234,6 +237,7 @@ class KibanaApiServerTest extends OperatorTest {
         apply("paused: true");
         becomes("Reconciling", "False Paused");
         client.resource(secret("kb-kibana-config")).delete();
+        catchUp();
         apply("version: 8.18.0");
         becomes("Stalled", "True IncompatibleVersion");
         settle();
@@ -384,6 +388,7 @@ class KibanaApiServerTest extends OperatorTest {
 
     /** What the garbage collector does. */
     private void deleteChildren() {
+        catchUp(); // An operator that has not seen the deletion of the Kibana creates them again.
         deletePods();
         List<HasMetadata> owned = new java.util.ArrayList<>();
         owned.add(deployment());

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Migrations between two clusters outside, with a real API server and an operator that is killed now and then. Restores are
  * not carried out: the target answers nobody once the place is registered there, and the test says how they ended.
  */
+@Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, Migration.class})
 class MigrationApiServerTest extends OperatorTest {
     private FakeSearch source;
     private FakeSearch target;
@@ -42,6 +43,7 @@ class MigrationApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         source.close();
         target.close();
     }
@@ -192,7 +194,7 @@ class MigrationApiServerTest extends OperatorTest {
         restored("move-delta-2");
         becomes("True", "Switched");
         assertThat(source.blocked()).isNotEmpty();
-        client.services().inNamespace(namespace).withName("search").edit(s -> {
+        edit(get(Service.class, "search"), s -> {
             s.getSpec().setExternalName("localhost");
             return s;
         });
@@ -258,7 +260,6 @@ class MigrationApiServerTest extends OperatorTest {
         becomes("Unknown", "ServiceTaken");
         assertThat(leadsTo()).isEqualTo("theirs.example.org");
         assertThat(source.changes()).isEmpty();
-        source.finishes(false);
         client.services().inNamespace(namespace).withName("search").delete();
         patiently().until(() -> source.snapshots().size() == 1);
         target.locked.set(true); // The Restore would end at once: the target does not have the snapshot.
@@ -274,6 +275,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     private void migrate(String cutover, String external) {
+        source.finishes(false); // The test locks the target before the first snapshot ends.
         load("""
                 apiVersion: shardwright.dev/v1alpha1
                 kind: Migration
@@ -291,7 +293,6 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     private void firstCopy() {
-        source.finishes(false);
         patiently().until(() -> source.snapshots().size() == 1);
         target.locked.set(true);
         source.finishes(true);

@@ -1,11 +1,13 @@
 package dev.shardwright.apiserver;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.AuditLog.Call;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,9 +15,15 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +31,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +84,7 @@ abstract class OperatorTest {
         startOperator();
     }
 
+    /** Call it before a server of the test is closed: another test may get its port, and then the requests of this operator. */
     @AfterEach
     void stop() {
         operators.forEach(RunningOperator::close);
@@ -80,8 +93,13 @@ abstract class OperatorTest {
 
     /** From now on this one counts; one that runs already goes on. */
     void startOperator() {
-        operator = new RunningOperator(operatorClient(), namespace, clock);
+        operator = new RunningOperator(operatorClient(), namespace, clock, this::runsController);
         operators.add(operator);
+    }
+
+    private boolean runsController(Class<?> kind) {
+        Controllers only = getClass().getAnnotation(Controllers.class);
+        return only == null || List.of(only.value()).contains(kind);
     }
 
     /** What the operator works through: with all rights, unless a test says otherwise. */
@@ -95,19 +113,26 @@ abstract class OperatorTest {
 
     void update(String name, String spec) {
         ElasticCluster wanted = resource(name, spec);
-        // The operator writes the status of the same object.
-        await().atMost(PATIENCE)
+        edit(wanted, live -> {
+            live.setSpec(wanted.getSpec());
+            return live;
+        });
+    }
+
+    /** Changes the current version of an object. The operator may write the same object at any time. */
+    <R extends HasMetadata> R edit(R object, UnaryOperator<R> change) {
+        return retryOnConflict(object, current -> current.edit(change));
+    }
+
+    <R extends HasMetadata> R editStatus(R object, UnaryOperator<R> change) {
+        return retryOnConflict(object, current -> current.editStatus(change));
+    }
+
+    private <R extends HasMetadata> R retryOnConflict(R object, Function<Resource<R>, R> write) {
+        return patiently()
+                .dontCatchUncaughtExceptions() // They can be those of any other test.
                 .ignoreExceptionsMatching(OperatorTest::isConflict)
-                .until(() -> {
-                    client.resources(ElasticCluster.class)
-                            .inNamespace(namespace)
-                            .withName(name)
-                            .edit(live -> {
-                                live.setSpec(wanted.getSpec());
-                                return live;
-                            });
-                    return true;
-                });
+                .until(() -> write.apply(client.resource(client.resource(object).get())), Objects::nonNull);
     }
 
     private static boolean isConflict(Throwable error) {
@@ -183,54 +208,26 @@ abstract class OperatorTest {
 
     /** All that the operator has made for a cluster. */
     List<HasMetadata> children(String cluster) {
+        return childrenWith(Labels.CLUSTER + "=" + cluster);
+    }
+
+    List<HasMetadata> childrenWith(String selector) {
         List<HasMetadata> all = new ArrayList<>();
-        String selector = Labels.CLUSTER;
-        all.addAll(client.serviceAccounts()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.secrets()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.configMaps()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.services()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.apps()
-                .statefulSets()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.apps()
-                .controllerRevisions()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.policy()
-                .v1()
-                .podDisruptionBudget()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
-        all.addAll(client.network()
-                .v1()
-                .networkPolicies()
-                .inNamespace(namespace)
-                .withLabel(selector, cluster)
-                .list()
-                .getItems());
+        for (Class<? extends HasMetadata> kind : List.of(
+                ServiceAccount.class,
+                Secret.class,
+                ConfigMap.class,
+                Service.class,
+                StatefulSet.class,
+                ControllerRevision.class,
+                PodDisruptionBudget.class,
+                NetworkPolicy.class)) {
+            all.addAll(client.resources(kind)
+                    .inNamespace(namespace)
+                    .withLabelSelector(selector)
+                    .list()
+                    .getItems());
+        }
         return all;
     }
 
@@ -264,13 +261,22 @@ abstract class OperatorTest {
     }
 
     void touch(HasMetadata object, int round) {
-        client.resource(object).edit(o -> {
+        edit(object, o -> {
             Map<String, String> annotations = new HashMap<>(
                     Optional.ofNullable(o.getMetadata().getAnnotations()).orElse(Map.of()));
             annotations.put("touched", "t" + round);
             o.getMetadata().setAnnotations(annotations);
             return o;
         });
+    }
+
+    /** The API server enforces a quota only when its own cache has it. */
+    void awaitQuotaRefuses(String manifest) {
+        patiently().untilAsserted(() -> assertThatThrownBy(() -> client.resource(manifest)
+                        .inNamespace(namespace)
+                        .dryRun(true)
+                        .create())
+                .hasMessageContaining("exceeded quota"));
     }
 
     /** What the operators of this test have asked the API server for since then. */
@@ -291,7 +297,15 @@ abstract class OperatorTest {
      * not tell: one that was under way already has not seen what a test has just done.
      */
     void catchUp() {
-        patiently().during(Duration.ofMillis(300)).until(this::isIdle);
+        AtomicReference<Map<String, Integer>> whenIdle = new AtomicReference<>();
+        patiently().during(Duration.ofMillis(300)).until(() -> {
+            // Comparing the caches takes a list of each kind, so it is repeated only if the operator has worked.
+            Map<String, Integer> reconciles = operator.reconciles();
+            if (operator.isWorking() || !reconciles.equals(whenIdle.get())) {
+                whenIdle.set(isIdle() ? reconciles : null);
+            }
+            return whenIdle.get() != null;
+        });
     }
 
     /** The same; then it writes nothing for two seconds, in which it looks again at what was not ready. */
@@ -299,21 +313,27 @@ abstract class OperatorTest {
         long[] mark = {0};
         Instant[] quietSince = {null};
         patiently().until(() -> {
-            if (quietSince[0] == null || !writes(mark[0]).isEmpty()) {
-                mark[0] = server.auditLog().mark();
-                quietSince[0] = isIdle() ? Instant.now() : null;
+            // Before the look at the audit log: a reconcile that ends in between may have written something.
+            boolean isOver =
+                    quietSince[0] != null && Instant.now().isAfter(quietSince[0].plus(QUIET)) && !operator.isWorking();
+            if (quietSince[0] != null && writes(mark[0]).isEmpty()) {
+                return isOver;
             }
-            return quietSince[0] != null
-                    && Instant.now().isAfter(quietSince[0].plus(QUIET))
-                    && !operator.isReconciling();
+            mark[0] = server.auditLog().mark();
+            quietSince[0] = isIdle() ? Instant.now() : null;
+            return false;
         });
     }
 
     private boolean isIdle() {
-        return operator.hasSeenEverything(client) && !operator.isReconciling();
+        // The first check saves the lists of the second.
+        return !operator.isWorking() && operator.hasSeenEverything(client) && !operator.isWorking();
     }
 
     static ConditionFactory patiently() {
-        return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(200)).ignoreExceptions();
+        return await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(200))
+                .ignoreExceptions();
     }
 }

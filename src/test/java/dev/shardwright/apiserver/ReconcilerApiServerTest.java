@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * The reconciler against a real API server. No controller runs there: StatefulSets make no pods, so every cluster stays in
  * its formation, which is enough to see what is written, and above all what is not.
  */
+@Controllers(ElasticCluster.class)
 class ReconcilerApiServerTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
 
@@ -163,7 +164,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         create("es", SMALL);
         settle();
         service("es-http", s -> s.getMetadata().getLabels().remove(Labels.MANAGED_BY));
-        client.services().inNamespace(namespace).withName("es-nodes").edit(s -> new ServiceBuilder(s)
+        edit(liveService("es-nodes"), s -> new ServiceBuilder(s)
                 .editMetadata()
                 .addToAnnotations("touched", "x")
                 .endMetadata()
@@ -330,10 +331,12 @@ class ReconcilerApiServerTest extends OperatorTest {
         create("es", SMALL);
         settle();
         claim("es", "data", 1, null, false);
-        client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName("data-es-data-1")
-                .editStatus(c -> new PersistentVolumeClaimBuilder(c)
+        editStatus(
+                client.persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withName("data-es-data-1")
+                        .get(),
+                c -> new PersistentVolumeClaimBuilder(c)
                         .withNewStatus()
                         .withPhase("Bound")
                         .endStatus()
@@ -454,7 +457,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     private void service(String name, Consumer<Service> change) {
-        client.services().inNamespace(namespace).withName(name).edit(s -> {
+        edit(liveService(name), s -> {
             change.accept(s);
             return s;
         });

@@ -20,12 +20,14 @@ import dev.shardwright.snapshot.migration.MigrationReconciler;
 import dev.shardwright.snapshot.repository.SnapshotRepositoryReconciler;
 import dev.shardwright.snapshot.restore.RestoreReconciler;
 import dev.shardwright.snapshot.schedule.SnapshotScheduleReconciler;
+import dev.shardwright.workflow.WorkflowRunner;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.source.informer.ManagedInformerEventSource;
 import java.time.Duration;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,8 +50,12 @@ final class RunningOperator implements AutoCloseable {
     private final Map<String, Integer> passes = new ConcurrentHashMap<>(); // by kind
     private final Map<String, Integer> reconciles = new ConcurrentHashMap<>(); // by kind and name
     private final List<String> brokenInformers = new CopyOnWriteArrayList<>();
+    /** Workflows have virtual threads that the framework does not know. Each of them reads the clock. */
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
     private final KubernetesClient client;
     private final String namespace;
+    private final Predicate<Class<?>> kinds;
     private final InstantSource clock;
     private final ConnectionPool connections;
     private final ElasticClusterReconciler reconciler;
@@ -61,11 +68,21 @@ final class RunningOperator implements AutoCloseable {
     private final IndexLifecycleReconciler lifecycles;
     private final Operator operator;
 
-    /** With the rights of that client, which is closed with the operator. */
-    RunningOperator(KubernetesClient client, String namespace, InstantSource clock) {
+    /**
+     * With the rights of that client, which is closed with the operator.
+     *
+     * @param kinds whether the controller of a kind runs
+     */
+    RunningOperator(KubernetesClient client, String namespace, InstantSource time, Predicate<Class<?>> kinds) {
+        this.kinds = kinds;
         this.client = client;
         this.namespace = namespace;
-        this.clock = clock;
+        this.clock = () -> {
+            if (Thread.currentThread().isVirtual()) {
+                threads.add(Thread.currentThread());
+            }
+            return time.instant();
+        };
         ClusterDirectory clusters = new ClusterDirectory();
         connections = new ConnectionPool(clock);
         reconciler =
@@ -104,15 +121,21 @@ final class RunningOperator implements AutoCloseable {
                         }
                     }
                 }));
-        operator.<ElasticCluster>register(reconciler, o -> o.settingNamespaces(namespace));
-        operator.<SnapshotRepository>register(repositories, o -> o.settingNamespaces(namespace));
-        operator.<Snapshot>register(snapshots, o -> o.settingNamespaces(namespace));
-        operator.<Restore>register(restores, o -> o.settingNamespaces(namespace));
-        operator.<SnapshotSchedule>register(schedules, o -> o.settingNamespaces(namespace));
-        operator.<Migration>register(migrations, o -> o.settingNamespaces(namespace));
-        operator.<Kibana>register(kibanas, o -> o.settingNamespaces(namespace));
-        operator.<IndexLifecycle>register(lifecycles, o -> o.settingNamespaces(namespace));
+        register(ElasticCluster.class, reconciler);
+        register(SnapshotRepository.class, repositories);
+        register(Snapshot.class, snapshots);
+        register(Restore.class, restores);
+        register(SnapshotSchedule.class, schedules);
+        register(Migration.class, migrations);
+        register(Kibana.class, kibanas);
+        register(IndexLifecycle.class, lifecycles);
         operator.start();
+    }
+
+    private <R extends HasMetadata> void register(Class<R> kind, Reconciler<R> controller) {
+        if (kinds.test(kind)) {
+            operator.<R>register(controller, o -> o.settingNamespaces(namespace));
+        }
     }
 
     /** The framework would end the process: the operator cannot go on without an informer. */
@@ -164,8 +187,23 @@ final class RunningOperator implements AutoCloseable {
                 .equals(versions(i.list(r -> true))));
     }
 
+    /** Whether a reconcile or a step of a workflow is under way. */
+    boolean isWorking() {
+        threads.removeIf(thread -> !thread.isAlive());
+        return isReconciling() || threads.stream().anyMatch(RunningOperator::isInWorkflowStep);
+    }
+
+    private static boolean isInWorkflowStep(Thread thread) {
+        List<String> methods = Stream.of(thread.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith(WorkflowRunner.class.getName()))
+                .map(StackTraceElement::getMethodName)
+                .toList();
+        boolean sleeps = methods.contains("sleep") && thread.getState() != Thread.State.RUNNABLE;
+        return !methods.isEmpty() && !sleeps;
+    }
+
     /** Whether a reconcile is under way, or is about to begin. */
-    boolean isReconciling() {
+    private boolean isReconciling() {
         return controllers().anyMatch(c -> c.getEventSourceManager()
                 .getControllerEventSource()
                 .keys()

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A schedule of one hour of each night, with a real API server and a clock that the tests set. Nights count from the first one
  * after the test began.
  */
+@Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, SnapshotSchedule.class, ElasticCluster.class})
 class ScheduleApiServerTest extends OperatorTest {
     /** Hours away, whenever the test runs: no time of the schedule comes between its creation and its first night. */
     private final LocalDateTime first =
@@ -72,6 +73,7 @@ class ScheduleApiServerTest extends OperatorTest {
 
     @AfterEach
     void gone() {
+        stop();
         search.close();
     }
 
@@ -231,6 +233,8 @@ class ScheduleApiServerTest extends OperatorTest {
         none.setStatus(
                 new ResourceQuotaStatus(Map.of(SNAPSHOTS, new Quantity("0")), Map.of(SNAPSHOTS, new Quantity("0"))));
         client.resource(none).updateStatus(); // no controller counts here
+        awaitQuotaRefuses("apiVersion: shardwright.dev/v1alpha1\nkind: Snapshot\nmetadata: {name: probe}\n"
+                + "spec: {repositoryRef: {name: backups}}");
         schedule("");
         becomes("Ready", "True Scheduled");
         clock.set(night(0).plusSeconds(5));
@@ -238,6 +242,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(becomes("Ready", "False Rejected").getMessage()).contains("quota");
 
         client.resourceQuotas().inNamespace(namespace).withName("none").delete();
+        clock.set(clock.instant().plusSeconds(30)); // The operator repeats a refused request after this time.
         patiently().pollInterval(Duration.ofSeconds(1)).until(() -> {
             wake();
             return runs().equals(List.of(run(0)));
@@ -275,7 +280,9 @@ class ScheduleApiServerTest extends OperatorTest {
                 template: {spec: {repositoryRef: {name: managed}}}
                 drill: {schedule: 0 %d * * *, throwAwayCluster: {storage: {size: 3Gi}}}
                 """.formatted(drill.getHour()));
+        patiently().until(() -> status().nextRun() != null);
         clock.set(night(0).plusSeconds(5));
+        wake("managed");
         patiently().until(() -> get(Snapshot.class, run(0)) != null);
         ended(Snapshot.class, run(0), "Completed", "snapshot: taken");
         patiently().until(() -> status().kept() == 1);
@@ -283,7 +290,10 @@ class ScheduleApiServerTest extends OperatorTest {
         wake("managed");
 
         String place = "nightly-drill";
-        patiently().until(() -> get(SnapshotRepository.class, place) != null);
+        patiently()
+                .until(() -> get(SnapshotRepository.class, place) != null
+                        && live(place) != null
+                        && get(Restore.class, drill()) != null);
         assertThat(get(SnapshotRepository.class, place).getSpec().readOnly()).isTrue();
         ElasticCluster cluster = live(place);
         assertThat(cluster.getSpec().volumeRetention()).isEqualTo(VolumeRetention.Delete);
