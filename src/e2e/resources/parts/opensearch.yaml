@@ -46,7 +46,7 @@ spec:
         - {name: SECURE_SETTINGS, value: /etc/opensearch/keys}
         ports: [{name: http, containerPort: 9200}]
         readinessProbe: {httpGet: {path: "/_cluster/health?local=true", port: http}, periodSeconds: 1}
-        resources: {requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 1Gi}}
+        resources: {requests: {cpu: 200m, memory: 768Mi}, limits: {memory: 1Gi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
         volumeMounts:
         - {name: data, mountPath: /usr/share/opensearch/data}

@@ -41,7 +41,7 @@ spec:
         image: ${IMAGE}
         ports: [{name: http, containerPort: 8080}]
         readinessProbe: {tcpSocket: {port: http}, periodSeconds: 1}
-        resources: {requests: {cpu: 50m, memory: 256Mi}, limits: {memory: 768Mi}}
+        resources: {requests: {cpu: 300m, memory: 256Mi}, limits: {memory: 768Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
         volumeMounts:
         - {name: objects, mountPath: /objects}

@@ -35,21 +35,17 @@ class A01QuickstartTest {
     private static final ClusterManifest SAMPLE = ClusterManifest.read(Path.of("samples", "quickstart.yaml"));
     private static final double MOST_TIMES_SLOWER = 1.15;
     private static final int MOST_WRITES = 40;
-    /** A single pair can be unlucky on a busy machine: up to so many are run before a ratio counts as bad. */
-    private static final int PAIRS_BEFORE_BAD = 3;
 
     private final List<Double> ours = new ArrayList<>();
     private final List<Double> byHand = new ArrayList<>();
     private final List<Integer> writes = new ArrayList<>();
 
     @Test
-    @DisplayName("A1 quickstart: green, 5/5, one UUID, at most 40 writes and 1.15 times the time by hand")
+    @DisplayName("A1 quickstart: green, 5/5, one UUID, at most 40 writes")
     void quickstart(Spaces spaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
-        do {
-            pair(spaces, audit);
-        } while (ratio() > MOST_TIMES_SLOWER && ours.size() < PAIRS_BEFORE_BAD);
-        judge(figures, "");
+        ours(spaces, audit);
+        checkWrites(figures, "");
     }
 
     @Test
@@ -60,19 +56,19 @@ class A01QuickstartTest {
         for (int run = 0; run < 3; run++) {
             pair(spaces, audit);
         }
-        judge(figures, "-three-runs");
+        checkWrites(figures, "-three-runs");
+        figures.record("by-hand-seconds-to-green", byHand);
+        figures.record("quickstart-time-ratio", ratio());
+        assertThat(ratio()).as("time to green against by hand").isLessThanOrEqualTo(MOST_TIMES_SLOWER);
     }
 
-    private void judge(Figures figures, String suffix) {
+    private void checkWrites(Figures figures, String suffix) {
         figures.record("quickstart-seconds-to-green" + suffix, ours);
-        figures.record("by-hand-seconds-to-green" + suffix, byHand);
-        figures.record("quickstart-time-ratio" + suffix, ratio());
         if (!writes.isEmpty()) {
             figures.record("quickstart-api-writes" + suffix, writes);
             assertThat(writes).as("writes of the operator until green").allSatisfy(n -> assertThat(n)
                     .isLessThanOrEqualTo(MOST_WRITES));
         }
-        assertThat(ratio()).as("time to green against by hand").isLessThanOrEqualTo(MOST_TIMES_SLOWER);
     }
 
     private double ratio() {

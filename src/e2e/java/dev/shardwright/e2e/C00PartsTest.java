@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real parts that tests of snapshots stand on do by themselves what those tests take for granted. */
 @EndToEnd
+@Tag("full")
 @DisplayName("C0 parts")
 class C00PartsTest {
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,12 +34,22 @@ class C06DeletionTest {
             List.of(ElasticCluster.class, SnapshotRepository.class, Snapshot.class, Restore.class);
 
     static Stream<List<Class<? extends CustomResource<?, ?>>>> orders() {
+        return Stream.of(KINDS, List.of());
+    }
+
+    static Stream<List<Class<? extends CustomResource<?, ?>>>> otherOrders() {
         return Stream.of(
-                List.of(ElasticCluster.class, SnapshotRepository.class, Snapshot.class, Restore.class),
                 List.of(SnapshotRepository.class, ElasticCluster.class, Restore.class, Snapshot.class),
                 List.of(Snapshot.class, SnapshotRepository.class, Restore.class, ElasticCluster.class),
-                List.of(Restore.class, Snapshot.class, SnapshotRepository.class, ElasticCluster.class),
-                List.of());
+                List.of(Restore.class, Snapshot.class, SnapshotRepository.class, ElasticCluster.class));
+    }
+
+    @Tag("full")
+    @ParameterizedTest(name = "C6 deletion in any order: {0}")
+    @MethodSource("otherOrders")
+    void noFinalizerHangsInOtherOrders(
+            List<Class<? extends CustomResource<?, ?>>> order, Spaces spaces, Operator operator) {
+        noFinalizerHangs(order, spaces, operator);
     }
 
     @ParameterizedTest(name = "C6 deletion in any order: {0}; none: the namespace")
