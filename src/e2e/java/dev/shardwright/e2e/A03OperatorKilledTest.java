@@ -57,6 +57,7 @@ class A03OperatorKilledTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("A3 two operator replicas, the leader killed while the cluster forms: one UUID, green")
     void leaderKilled(Spaces spaces, Operator operator) {
         operator.scale(2);

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -48,6 +49,7 @@ class A04KeptVolumesTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("A4 all pods deleted at once: same UUID, documents there")
     void allPodsDeleted(SharedCluster shared) {
         Cluster cluster = shared.green();

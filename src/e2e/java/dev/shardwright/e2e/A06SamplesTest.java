@@ -14,7 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,12 +23,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every file that we hand to users works as it is. The quickstart and folders for kubectl apply -k have their own tests. */
 @EndToEnd
-@Order(EndToEnd.LONG)
 @DisplayName("A6 samples")
 class A06SamplesTest {
     private static final Path SAMPLES = Path.of("samples");
 
-    /** Two at a time: half of the time is spent waiting. */
+    @Test
+    @DisplayName("A6 sample with its own users reaches Ready")
+    void ownUsers(Spaces spaces) throws IOException {
+        reachesReady("custom-users.yaml", spaces);
+    }
+
+    /** Several at a time: half of the time is spent waiting. */
+    @Tag("full")
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "A6 sample {0} reaches Ready")
     @MethodSource("files")

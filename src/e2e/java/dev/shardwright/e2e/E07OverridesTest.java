@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.Spaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What only pods can show of settings that the operator owns; what is refused before is in A8. */
@@ -44,6 +45,7 @@ class E07OverridesTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("E7 TLS of the HTTP port is switched off while the cluster hibernates")
     void tls(Spaces spaces) {
         Space space = spaces.open("e7");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Masters whose volumes cannot elect one of them. */
 @EndToEnd
+@Tag("full")
 @DisplayName("E12 masters lost")
 class E12MastersLostTest {
     private static final int DOCUMENTS = 1000;
@@ -44,7 +45,6 @@ class E12MastersLostTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("E12 two of three masters lose their volumes: Stalled names them, and the new ones get no identity")
     void majorityLost(Spaces spaces) {
         Cluster cluster = spaces.open("e12-lost").apply(THREE).awaitGreen();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** samples/dev-stack: one command starts it, and what happens on a working day loses nothing. */
 @EndToEnd
+@Tag("full")
 @DisplayName("S4 development stack")
 class S04DevStackTest {
     private static final int KEYS = 100;
@@ -83,7 +84,6 @@ class S04DevStackTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("S4 another password for elastic: Redis takes it too, with all keys")
     void changedPassword() {
         String password = "another \"pass\\word\" $1";
@@ -105,7 +105,6 @@ class S04DevStackTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("S4 deleted and applied again: the same keys and documents on the kept volumes")
     void deletedAndAppliedAgain() {
         kubectl("delete");

@@ -23,6 +23,8 @@ public final class Elastic implements AutoCloseable {
     private final Supplier<List<Pod>> pods;
     private final Supplier<PodHttp> http;
     private PodHttp connected;
+    /** The pod that has answered last, if connections stay open. */
+    private String lastPod;
 
     private Elastic(Supplier<List<Pod>> pods, Supplier<PodHttp> http) {
         this.pods = pods;
@@ -155,10 +157,20 @@ public final class Elastic implements AutoCloseable {
 
     private String any(String method, String path, String body) {
         List<RuntimeException> failures = new ArrayList<>();
+        if (lastPod != null) {
+            try {
+                return http().send(lastPod, method, path, body);
+            } catch (PodHttp.Unreachable e) {
+                failures.add(e);
+                lastPod = null;
+            }
+        }
         for (Pod pod : pods.get()) {
             if (Readiness.isPodReady(pod)) {
                 try {
-                    return http().send(Pods.name(pod), method, path, body);
+                    String answer = http().send(Pods.name(pod), method, path, body);
+                    lastPod = http().keepsConnections() ? Pods.name(pod) : null;
+                    return answer;
                 } catch (PodHttp.Unreachable e) {
                     failures.add(e);
                 }

@@ -85,6 +85,10 @@ final class PodHttp implements AutoCloseable {
         return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
+    boolean keepsConnections() {
+        return keeps;
+    }
+
     /** The body of a successful answer. */
     String send(String pod, String method, String path, String body) {
         try {

@@ -11,6 +11,10 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Waits for a condition and says every 15 seconds how far it is. */
 public final class Waiting {
     private static final Duration POLL = Duration.ofMillis(500);
+    /** After so many polls they get slower: they take processor time from the pods that the test waits for. */
+    private static final int QUICK_POLLS = Integer.getInteger("e2e.quick-polls", 10);
+
+    private static final Duration SLOW_POLL = Duration.ofMillis(1500);
     private static final Duration PROGRESS = Duration.ofSeconds(15);
 
     private Waiting() {}
@@ -22,7 +26,7 @@ public final class Waiting {
             Awaitility.await(what)
                     .atMost(atMost)
                     .pollDelay(Duration.ZERO)
-                    .pollInterval(POLL)
+                    .pollInterval((polls, last) -> polls < QUICK_POLLS ? POLL : SLOW_POLL)
                     .until(() -> reporter.check(done));
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
