@@ -12,6 +12,14 @@ public interface WorkflowClock extends InstantSource {
      */
     void sleep(Duration time);
 
+    /**
+     * The same between two attempts. It does not wait if something has changed during the last attempt, because that attempt
+     * has continued with what it had read before.
+     */
+    default void sleepUntilNextAttempt(Duration time) {
+        sleep(time);
+    }
+
     /** Throws {@link StoppedException} if the workflow must stop. */
     void check();
 }

@@ -45,7 +45,7 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
                 if (pause.isEmpty()) {
                     return true;
                 }
-                clock.sleep(pause.get());
+                clock.sleepUntilNextAttempt(pause.get());
             }
             return false;
         } catch (StoppedException e) {

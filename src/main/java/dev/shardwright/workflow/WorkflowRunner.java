@@ -116,6 +116,7 @@ public final class WorkflowRunner implements AutoCloseable {
         private volatile State state = State.Running;
         private volatile boolean stopped;
         private Thread thread;
+        private boolean changedDuringAttempt;
 
         Task(String name) {
             this.name = name;
@@ -148,12 +149,18 @@ public final class WorkflowRunner implements AutoCloseable {
         public void sleep(Duration time) {
             check();
             try {
-                changes.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS);
+                changedDuringAttempt |= changes.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 stopped = true;
             }
-            changes.drainPermits();
+            changedDuringAttempt |= changes.drainPermits() > 0;
             check();
+        }
+
+        @Override
+        public void sleepUntilNextAttempt(Duration time) {
+            sleep(changedDuringAttempt ? Duration.ZERO : time);
+            changedDuringAttempt = false;
         }
 
         @Override

@@ -98,6 +98,20 @@ class WorkflowRunnerTest {
         assertThat(log).isEmpty();
     }
 
+    /** A Migration waited for an hour if the user requested the cutover just after a start of the operator. */
+    @Test
+    void aChangeDuringAnAttemptStartsTheNextOneWithoutAPause() throws InterruptedException {
+        run(ME, "a", run -> {
+            sleep(run);
+            run.repeatAfter(Duration.ofDays(1));
+        });
+        assertThat(log.take()).isEqualTo("a begins");
+
+        run(ME, "a", run -> {});
+
+        assertThat(log.take()).isEqualTo("a begins");
+    }
+
     @Test
     void anotherWorkflowOfTheResourceWaitsForItsEnd() throws InterruptedException {
         run(ME, "a", run -> {
