@@ -38,7 +38,7 @@ class A02BootstrapSettingTest {
 
     @BeforeAll
     static void newCluster(SharedCluster shared) {
-        shared.discard();
+        shared.discardIfRestarted();
     }
 
     @Test

@@ -23,12 +23,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mistakes of a user on a running cluster: each is told in words, and nothing changes. */
 @EndToEnd
+@Tag("full")
+@Isolated("counts the writes of the operator")
 @DisplayName("A8 bad input")
 class A08BadInputTest {
     private static final ClusterManifest GOOD = ClusterManifest.load("single");

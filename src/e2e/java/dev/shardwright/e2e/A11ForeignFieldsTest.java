@@ -18,10 +18,14 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Other people and controllers write to our objects too. */
 @EndToEnd
+@Tag("full")
+@Isolated("counts the writes of the operator")
 @DisplayName("A11 foreign fields")
 class A11ForeignFieldsTest {
     /** What a load balancer controller writes: a finalizer, an annotation, fields of the spec, an address in the status. */

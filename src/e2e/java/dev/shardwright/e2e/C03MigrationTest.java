@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From one cluster to another, with the application. */
@@ -39,6 +40,7 @@ class C03MigrationTest {
     private static final Duration QUICKLY = Duration.ofSeconds(30);
 
     @Test
+    @Tag("full")
     @DisplayName("C3 migration: external to external over S3, renamed, cut over by an alias, and rolled back")
     void outside(Spaces spaces, Operator operator) {
         operator.awaitReady();

@@ -124,7 +124,7 @@ class C09RealIndicesTest {
     @Test
     @DisplayName(
             "C9 real indices: U15 an index for nodes that the cluster does not have is named before anything changes")
-    void allocationFilter() {
+    void allocationFilter(Operator operator) {
         api.send("PUT", "/u15", """
                 {"settings": {"number_of_replicas": 0, "index.routing.allocation.require.temp": "hot"}}""");
         api.index("u15", 10);
@@ -137,7 +137,11 @@ class C09RealIndicesTest {
         repository("reader", "plain", true);
 
         String restore = "clusterRef: {name: plain}\nrepositoryRef: {name: reader}\nsnapshotRef: {name: u15}\n";
-        resources.apply("Restore", "u15", restore);
+        // The Restore waits two minutes for a matching node, and again after each restart of the operator.
+        operator.exclusively(() -> {
+            resources.apply("Restore", "u15", restore);
+            ended("u15", "False", "NoMatchingNode");
+        });
         assertThat(ended("u15", "False", "NoMatchingNode"))
                 .startsWith(
                         "no node of the cluster may hold u15, because of index.routing.allocation.require.temp: hot.")

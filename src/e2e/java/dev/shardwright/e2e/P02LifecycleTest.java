@@ -13,6 +13,9 @@ import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.Space;
 import dev.shardwright.e2e.harness.Spaces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,21 +28,21 @@ class P02LifecycleTest {
     private static final int DOCUMENTS = 500;
 
     @Test
-    @DisplayName(
-            "P2 index lifecycle on 9.5: merged and read-only, closed, deleted; searches are not slower after the merge")
-    void managed(Spaces spaces, Operator operator, Figures figures) {
+    @DisplayName("P2 index lifecycle on 9.5: merged and read-only, closed, deleted")
+    void managed(Spaces spaces, Operator operator) {
         operator.awaitReady();
         Space space = spaces.open("p2");
         ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
         OldIndices old = new OldIndices(
                 new Resources(space), space.apply(manifest).awaitGreen().elastic(), "clusterRef: {name: single}");
-        rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/p2}", figures, "elasticsearch");
+        rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/p2}", index -> {});
         space.close();
     }
 
     @Test
     @Tag("full")
-    @DisplayName("P2 index lifecycle on OpenSearch, which the operator does not run")
+    @DisplayName(
+            "P2 index lifecycle on OpenSearch, which the operator does not run: searches are not slower after the merge")
     void external(Spaces spaces, Operator operator, Figures figures) {
         operator.awaitReady();
         Space space = spaces.open("p2-os");
@@ -48,19 +51,25 @@ class P02LifecycleTest {
                 new Resources(space),
                 cluster.api(),
                 "external: {url: \"%s\", flavor: OpenSearch}".formatted(cluster.url()));
-        rulesAreApplied(
-                old, "s3: {bucket: backups, basePath: p2}\nsettings: {shard_path_type: fixed}", figures, "opensearch");
+        List<Double> times = new ArrayList<>();
+        rulesAreApplied(old, "s3: {bucket: backups, basePath: p2}\nsettings: {shard_path_type: fixed}", index -> {
+            old.searchTime(index); // fills the caches
+            times.add(old.searchTime(index));
+        });
+        figures.record("search-speedup-after-merge", times.getFirst() / times.getLast());
+        assertThat(times.getLast())
+                .as("with one segment instead of %s", SEGMENTS)
+                .isLessThan(times.getFirst() * 1.5);
         space.close();
     }
 
-    private static void rulesAreApplied(OldIndices old, String location, Figures figures, String server) {
+    private static void rulesAreApplied(OldIndices old, String location, Consumer<String> beforeAndAfterMerge) {
         String young = old.create(0, 2, 10);
         String merged = old.create(3, SEGMENTS, DOCUMENTS);
         String closed = old.create(60, 2, 10);
         String deleted = old.create(500, 2, 10);
         assertThat(old.segments(merged)).isGreaterThan(5);
-        old.searchTime(merged);
-        double before = old.searchTime(merged);
+        beforeAndAfterMerge.accept(merged);
         old.takeSnapshots(location);
         old.schedule("suspend: true"); // during a snapshot, its indices cannot be deleted
         old.manage();
@@ -80,9 +89,6 @@ class P02LifecycleTest {
         assertThat(old.api().count(merged)).isEqualTo((long) SEGMENTS * DOCUMENTS);
         old.api().index(young, 1);
 
-        old.searchTime(merged);
-        double after = old.searchTime(merged);
-        figures.record("search-speedup-after-merge-" + server, before / after);
-        assertThat(after).as("with one segment instead of %s", SEGMENTS).isLessThan(before * 1.5);
+        beforeAndAfterMerge.accept(merged);
     }
 }

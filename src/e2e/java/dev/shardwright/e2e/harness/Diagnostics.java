@@ -2,6 +2,7 @@ package dev.shardwright.e2e.harness;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -25,7 +26,12 @@ final class Diagnostics {
     private static final int LOG_LINES = 400;
 
     private static final List<Class<? extends CustomResource<?, ?>>> KINDS = List.of(
-            SnapshotRepository.class, Snapshot.class, SnapshotSchedule.class, Restore.class, IndexLifecycle.class);
+            SnapshotRepository.class,
+            Snapshot.class,
+            SnapshotSchedule.class,
+            Restore.class,
+            Migration.class,
+            IndexLifecycle.class);
 
     private final KubernetesClient client;
     private final Operator operator;

@@ -54,6 +54,13 @@ public final class SharedCluster implements AutoCloseable {
         return formation;
     }
 
+    /** For cases that need the pods with which it has formed. */
+    public void discardIfRestarted() {
+        if (formation != null && !cluster().incarnations().equals(formation.incarnations())) {
+            discard();
+        }
+    }
+
     /** Takes it away; the next case that wants it gets a new one. */
     public void discard() {
         if (space != null) {
