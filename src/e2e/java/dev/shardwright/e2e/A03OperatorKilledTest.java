@@ -27,7 +27,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @DisplayName("A3 operator killed while the cluster forms")
 class A03OperatorKilledTest {
     private static final int KILLS = 10;
-    private static final int KILLS_A_FORMATION = 5;
     /** The longest wait before a kill. The first kill always hits the formation, which takes longer than this. */
     private static final int LONGEST_PAUSE_MILLIS = 8_000;
 
@@ -50,7 +49,7 @@ class A03OperatorKilledTest {
     void tenMoments(Spaces spaces, Operator operator) {
         int kills = 0;
         while (kills < KILLS) {
-            int hits = form(spaces, operator, Math.min(KILLS_A_FORMATION, KILLS - kills));
+            int hits = form(spaces, operator, KILLS - kills);
             assertThat(hits).as("kills that hit this formation").isPositive();
             kills += hits;
         }
