@@ -67,6 +67,11 @@ class C01ExternalTest {
             operator.killAndAwaitNext();
             resources.apply("Snapshot", "first", spec);
         }
+        Waiting.until("the end of the snapshot", LATER, percents::toString, () -> {
+            SnapshotStatus now = status(resources);
+            percents.add(now.percent());
+            return now.finishedAt() != null;
+        });
         resources.await(Snapshot.class, "first", "Succeeded", "True", "Completed", LATER);
 
         SnapshotStatus status = status(resources);
