@@ -12,8 +12,6 @@ PROMETHEUS=v3.5.0
 CACHE_KUBE=$CACHE/kube-$KUBERNETES-$(cat "$DEV"/go/{coredns,etcd}/* | sha256sum | cut -c1-12)
 KUBE_PROGRAMS="etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl coredns"
 
-# SHARDWRIGHT_SITES is a mirror: it has https://dl.k8s.io/... at SHARDWRIGHT_SITES/dl.k8s.io/...
-SITES=${SHARDWRIGHT_SITES:-https:/}
 CHECKSUMS=${SHARDWRIGHT_CHECKSUMS:-$DEV/lib/checksums}
 
 # build [PROGRAM...]: gets those programs that are missing; without arguments everything that `up` needs.

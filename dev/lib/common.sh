@@ -11,6 +11,9 @@ CGROUP=shardwright-dev             # our branch of every cgroup hierarchy
 CHAIN=SHARDWRIGHT-DEV              # our iptables chains
 MARK=SHARDWRIGHT_DEV_PROCESS       # environment variable that tells our processes from everybody else's
 
+# SHARDWRIGHT_SITES is a mirror: it has https://dl.k8s.io/... at SHARDWRIGHT_SITES/dl.k8s.io/...
+SITES=${SHARDWRIGHT_SITES:-https:/}
+
 POD_CIDR=10.244.0.0/16             # node N has 10.244.N.0/24; 10.244.0.0/24 holds the addresses below, all on lo
 SERVICE_CIDR=10.96.0.0/16
 API_IP=10.244.0.1
@@ -90,8 +93,6 @@ unmount_below() {
   awk -v at="$1" '$5 == at || index($5, at "/") == 1 {print $5}' /proc/self/mountinfo | sort -r |
     while IFS= read -r point; do umount -l "$(printf '%b' "$point")" 2>/dev/null || true; done
 }
-
-kubectl() { KUBECONFIG=$ADMIN_CONFIG "$CACHE_KUBE/kubectl" "$@"; }
 
 nodes() { cat "$STATE/nodes" 2>/dev/null || echo 0; }
 

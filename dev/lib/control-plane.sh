@@ -3,6 +3,8 @@
 
 DAEMONS="etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy coredns provisioner"
 
+kubectl() { KUBECONFIG=$ADMIN_CONFIG "$CACHE_KUBE/kubectl" "$@"; }
+
 api_ready() { [ -f "$ADMIN_CONFIG" ] && kubectl --request-timeout=5s get --raw /readyz; }
 
 control_plane_up() {

@@ -25,12 +25,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How {@code dev/cluster build} gets the programs, with a server in place of the download sites and a script in place of Go. */
+/** How the scripts in {@code dev/} get the programs, with a server in place of the download sites and a script in place of Go. */
 class KubeBinariesTest {
     private HttpServer sites;
     private String address;
     private byte[] program;
     private byte[] archive;
+    private boolean damaged;
     /** Null as long as the site of Kubernetes answers. */
     private byte[] condaPackage;
 
@@ -103,6 +104,37 @@ class KubeBinariesTest {
         }
     }
 
+    @Test
+    void kindAndKubectlForAMachineThatHasOnlyDocker() throws Exception {
+        assertThat(kindTools()).isZero();
+
+        assertThat(List.of("kind", "kubectl")).allSatisfy(name -> assertThat(work.resolve("cache/kind/bin/" + name))
+                .isExecutable()
+                .hasBinaryContent(program));
+    }
+
+    @Test
+    void noKindThatDiffersFromItsChecksum() throws Exception {
+        damaged = true;
+
+        assertThat(kindTools()).isNotZero();
+
+        assertThat(work.resolve("log")).content().contains("downloading kind");
+        assertThat(work.resolve("cache/kind/bin/kind")).doesNotExist();
+    }
+
+    /** With a PATH that lacks kind, kubectl and Go, also if this machine has them. */
+    private int kindTools() throws Exception {
+        String path = script("path/docker", "true").getParent().toString();
+        run(
+                Map.of(),
+                "bash",
+                "-c",
+                "ln -s $(type -P basename chmod curl date dirname mkdir mv sed sha256sum shasum tr uname) \"$0\"",
+                path);
+        return run(Map.of("SHARDWRIGHT_SITES", address, "PATH", path), "dev/kind/cluster", "tools");
+    }
+
     private int build(Map<String, String> environment) throws Exception {
         List<String> command = new ArrayList<>(List.of("dev/cluster", "build"));
         command.addAll(KubeBinaries.PROGRAMS);
@@ -146,7 +178,7 @@ class KubeBinariesTest {
     private void answer(HttpExchange request) throws IOException {
         String path = request.getRequestURI().getPath();
         byte[] file = path.endsWith(".conda") ? condaPackage : path.contains(".tar.gz") ? archive : program;
-        byte[] body = path.endsWith(".sha256") ? sha256(file).getBytes(UTF_8) : file;
+        byte[] body = path.contains(".sha256") ? sha256(file).getBytes(UTF_8) : damaged ? new byte[1] : file;
         try (request) {
             if (condaPackage != null && !path.endsWith(".conda")) {
                 request.sendResponseHeaders(404, -1);
