@@ -161,6 +161,7 @@ public final class Elastic implements AutoCloseable {
             try {
                 return http().send(lastPod, method, path, body);
             } catch (PodHttp.Unreachable e) {
+                // Perhaps only its connection was closed, so the loop asks this pod again.
                 failures.add(e);
                 lastPod = null;
             }

@@ -1,18 +1,20 @@
 package dev.shardwright.e2e.harness;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,12 +57,7 @@ public final class Operator {
     /** The pod that leads: the holder of the lease, or the only one there is. */
     public Optional<Pod> leader() {
         List<Pod> pods = pods();
-        List<String> holders = client.leases().inNamespace(NAMESPACE).list().getItems().stream()
-                .map(l -> String.valueOf(l.getSpec().getHolderIdentity()))
-                .toList();
-        Optional<Pod> holder = pods.stream()
-                .filter(p -> holders.stream().anyMatch(h -> h.startsWith(Pods.name(p))))
-                .findFirst();
+        Optional<Pod> holder = leaseHolder(pods);
         return holder.isPresent() || pods.size() != 1 ? holder : pods.stream().findFirst();
     }
 
@@ -115,10 +112,15 @@ public final class Operator {
 
     private void awaitLeader() {
         awaitReady();
-        Waiting.until("a leader", START, () -> "", () -> {
-            String holder = lease().require().getSpec().getHolderIdentity();
-            return pods().stream().map(Pods::name).anyMatch(holder::startsWith);
-        });
+        Waiting.until("a leader", START, () -> "", () -> leaseHolder(pods()).isPresent());
+    }
+
+    private Optional<Pod> leaseHolder(List<Pod> pods) {
+        return Optional.ofNullable(lease().get())
+                .map(lease -> lease.getSpec().getHolderIdentity())
+                .flatMap(holder -> pods.stream()
+                        .filter(pod -> holder.startsWith(Pods.name(pod)))
+                        .findFirst());
     }
 
     private Resource<Lease> lease() {
@@ -147,11 +149,7 @@ public final class Operator {
     }
 
     public void scaleWithoutWaiting(int replicas) {
-        deployment().edit(d -> new DeploymentBuilder(d)
-                .editSpec()
-                .withReplicas(replicas)
-                .endSpec()
-                .build());
+        patch(Map.of("replicas", replicas));
     }
 
     /** The image that it runs. */
@@ -168,17 +166,7 @@ public final class Operator {
 
     /** Runs it from another image, as an upgrade does, and waits until only that one runs. */
     public Operator use(String image) {
-        deployment().edit(d -> new DeploymentBuilder(d)
-                .editSpec()
-                .editTemplate()
-                .editSpec()
-                .editFirstContainer()
-                .withImage(image)
-                .endContainer()
-                .endSpec()
-                .endTemplate()
-                .endSpec()
-                .build());
+        patchContainer("image", image);
         Waiting.until("the operator from " + image, START, () -> allPods().size() + " pods", () -> allPods().stream()
                 .allMatch(p ->
                         image.equals(p.getSpec().getContainers().getFirst().getImage()) && Readiness.isPodReady(p)));
@@ -187,27 +175,25 @@ public final class Operator {
 
     /** Sets a variable of its environment, or takes it away when {@code value} is null, and waits for it to be back. */
     public synchronized Operator with(String variable, String value) {
-        deployment().edit(d -> new DeploymentBuilder(d)
-                .editSpec()
-                .editTemplate()
-                .editSpec()
-                .editFirstContainer()
-                .removeMatchingFromEnv(e -> variable.equals(e.getName()))
-                .addAllToEnv(
+        patchContainer(
+                "env",
+                List.of(
                         value == null
-                                ? List.of()
-                                : List.of(new EnvVarBuilder()
-                                        .withName(variable)
-                                        .withValue(value)
-                                        .build()))
-                .endContainer()
-                .endSpec()
-                .endTemplate()
-                .endSpec()
-                .build());
+                                ? Map.of("name", variable, "$patch", "delete")
+                                : Map.of("name", variable, "value", value)));
         Waiting.until("the operator with " + variable, START, () -> allPods().size() + " pods", () -> allPods().stream()
                 .allMatch(p -> Readiness.isPodReady(p) && value(p, variable).equals(Optional.ofNullable(value))));
         return awaitReady();
+    }
+
+    private void patchContainer(String field, Object value) {
+        patch(Map.of(
+                "template", Map.of("spec", Map.of("containers", List.of(Map.of("name", CONTAINER, field, value))))));
+    }
+
+    /** Without a resourceVersion, because Kubernetes can write the status of the Deployment at any time. */
+    private void patch(Map<String, ?> spec) {
+        deployment().patch(PatchContext.of(PatchType.STRATEGIC_MERGE), Serialization.asJson(Map.of("spec", spec)));
     }
 
     private static Optional<String> value(Pod pod, String variable) {
