@@ -28,7 +28,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 
 /**
- * Records which classes the operator loads until its first pass is over, while its image is made, so that later starts find
+ * Records which classes the operator loads until its first reconcile is over, while its image is made, so that later starts find
  * them ready (JEP 483, JEP 514). There is no Kubernetes then: this plays an API server that knows one ElasticCluster and
  * says yes to every write.
  *

@@ -7,22 +7,22 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Rounds in which the last cluster answers or hangs; the passes over the others are compared. */
+/** Rounds in which the last cluster answers or hangs; the reconciles of the others are compared. */
 final class HangingRounds {
-    /** Of each cluster: enough passes for a slowest hundredth that means something. */
+    /** Of each cluster: enough reconciles for a slowest hundredth that means something. */
     private static final int TOUCHES_A_SECOND = 4;
 
     private final SimulatedClusters clusters;
-    private final ReconcileRecording passes;
+    private final ReconcileRecording reconciles;
     private final Map<Mode, List<List<Double>>> rounds = new EnumMap<>(Mode.class);
 
-    HangingRounds(SimulatedClusters clusters, ReconcileRecording passes) {
+    HangingRounds(SimulatedClusters clusters, ReconcileRecording reconciles) {
         this.clusters = clusters;
-        this.passes = passes;
+        this.reconciles = reconciles;
     }
 
     /**
-     * As the machine is never quite still, the kinds of rounds alternate; all passes of a kind are taken together, for the
+     * As the machine is never quite still, the kinds of rounds alternate; all reconciles of a kind are taken together, for the
      * slowest hundredth of one round are five.
      */
     List<Line> measure() {
@@ -30,7 +30,7 @@ final class HangingRounds {
             for (Mode mode : Mode.values()) {
                 clusters.last(mode);
                 try (Touches touches = Touches.regular(clusters, TOUCHES_A_SECOND)) {
-                    List<Double> found = PassesSection.window(passes, name -> !name.equals(clusters.lastName()));
+                    List<Double> found = PassesSection.window(reconciles, name -> !name.equals(clusters.lastName()));
                     Console.say("  %s: %d touches".formatted(mode, touches.made()));
                     rounds.computeIfAbsent(mode, m -> new ArrayList<>()).add(found);
                 }
@@ -43,7 +43,7 @@ final class HangingRounds {
             String id = share == 0.5 ? "p50" : "p99";
             lines.add(Line.of(
                             id + "-answering",
-                            "9 clusters beside one that answers: a pass, " + name,
+                            "9 clusters beside one that answers: a reconcile, " + name,
                             of(Mode.ANSWERS, share),
                             "ms")
                     .detail("rounds: " + each(Mode.ANSWERS, share)));

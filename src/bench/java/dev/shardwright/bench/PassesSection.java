@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Passes over clusters whose Elasticsearch is simulated: how many, how long, and whether one that hangs is felt by others. */
+/** Reconciles of clusters whose Elasticsearch is simulated: how many, how long, and whether one that hangs is felt by others. */
 final class PassesSection implements Section {
     private static final int HANGING_AMONG = 10;
     private static final int TOUCHES_A_SECOND = 2;
@@ -23,55 +23,55 @@ final class PassesSection implements Section {
 
     @Override
     public String title() {
-        return "Passes over clusters that answer (Elasticsearch simulated)";
+        return "Reconciles of clusters that answer (Elasticsearch simulated)";
     }
 
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh();
-                Space space = installation.space("passes");
+                Space space = installation.space("reconciles");
                 SimulatedClusters clusters = new SimulatedClusters(space);
-                ReconcileRecording passes = ReconcileRecording.of(installation)) {
+                ReconcileRecording reconciles = ReconcileRecording.of(installation)) {
             for (int size : List.of(1, HANGING_AMONG, Size.SIMULATED.number())) {
                 clusters.grow(size);
                 Quiet.await(installation);
-                measure(installation, clusters, passes);
+                measure(installation, clusters, reconciles);
                 if (size == HANGING_AMONG) {
-                    lines.addAll(new HangingRounds(clusters, passes).measure());
+                    lines.addAll(new HangingRounds(clusters, reconciles).measure());
                 }
             }
             return List.copyOf(lines);
         }
     }
 
-    private void measure(Installation installation, SimulatedClusters clusters, ReconcileRecording passes) {
+    private void measure(Installation installation, SimulatedClusters clusters, ReconcileRecording reconciles) {
         String of = clusters.size() + (clusters.size() == 1 ? " cluster: " : " clusters: ");
         String id = "-" + clusters.size();
         List<Double> calm;
         int threads;
         try (Touches touches = Touches.regular(clusters, TOUCHES_A_SECOND)) {
-            calm = window(passes, cluster -> true);
+            calm = window(reconciles, cluster -> true);
             Console.say("  touches: " + touches.made());
             threads = installation.process().threads();
         }
-        lines.add(Line.of("p50" + id, of + "a pass, median", Percentile.of(calm, 0.5), "ms"));
-        lines.add(Line.of("p99" + id, of + "a pass, 99th percentile", Percentile.of(calm, 0.99), "ms")
-                .detail(calm.size() + " passes"));
+        lines.add(Line.of("p50" + id, of + "a reconcile, median", Percentile.of(calm, 0.5), "ms"));
+        lines.add(Line.of("p99" + id, of + "a reconcile, 99th percentile", Percentile.of(calm, 0.99), "ms")
+                .detail(calm.size() + " reconciles"));
         lines.add(Line.of("threads" + id, of + "threads of the operator", threads, ""));
         try (Touches touches = Touches.asFastAsPossible(clusters)) {
-            List<Double> flood = window(passes, cluster -> true);
+            List<Double> flood = window(reconciles, cluster -> true);
             Console.say("  touches: " + touches.made());
             double aSecond = (double) flood.size() / Size.ROUND.number();
-            lines.add(Line.of("rate" + id, of + "passes a second, on two cores with the API server", aSecond, ""));
+            lines.add(Line.of("rate" + id, of + "reconciles a second, on two cores with the API server", aSecond, ""));
         }
     }
 
-    /** The passes of the time that begins now, in milliseconds. */
-    static List<Double> window(ReconcileRecording passes, Predicate<String> wanted) {
+    /** The reconciles of the time that begins now, in milliseconds. */
+    static List<Double> window(ReconcileRecording reconciles, Predicate<String> wanted) {
         Instant from = Instant.now();
-        Pause.of("passes", Size.ROUND.seconds());
-        List<Double> found = passes.between(from, Instant.now(), wanted);
-        Console.say("  %d passes, median %.2f ms, p99 %.2f ms"
+        Pause.of("reconciles", Size.ROUND.seconds());
+        List<Double> found = reconciles.between(from, Instant.now(), wanted);
+        Console.say("  %d reconciles, median %.2f ms, p99 %.2f ms"
                 .formatted(found.size(), Figures.median(found), Percentile.of(found, 0.99)));
         return found;
     }

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import jdk.jfr.consumer.EventStream;
 import jdk.jfr.consumer.RecordedEvent;
 
-/** Every pass of the operator in its pod, as its flight recorder tells: when it was, and how long. */
+/** Every reconcile of the operator in its pod, as its flight recorder tells: when it was, and how long. */
 final class ReconcileRecording implements AutoCloseable {
     private static final String EVENT = "dev.shardwright.Reconcile";
     private static final String VARIABLE = "JAVA_TOOL_OPTIONS";
-    private static final String REPOSITORY = "/tmp/passes";
+    private static final String REPOSITORY = "/tmp/reconciles";
     private static final String OPTIONS = "-XX:FlightRecorderOptions:repository=" + REPOSITORY
             + " -XX:StartFlightRecording:settings=none,+" + EVENT + "#enabled=true";
 
@@ -27,16 +27,16 @@ final class ReconcileRecording implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Installation installation;
-    private final Queue<Pass> passes = new ConcurrentLinkedQueue<>();
+    private final Queue<Reconcile> reconciles = new ConcurrentLinkedQueue<>();
     private EventStream stream;
 
     private ReconcileRecording(Installation installation) {
         this.installation = installation;
     }
 
-    private record Pass(String cluster, Instant ended, double milliseconds) {}
+    private record Reconcile(String cluster, Instant ended, double milliseconds) {}
 
-    /** Starts the operator anew with a recording of nothing but passes, and follows it. */
+    /** Starts the operator anew with a recording of nothing but reconciles, and follows it. */
     static ReconcileRecording of(Installation installation) {
         installation.operator().with(VARIABLE, OPTIONS);
         ReconcileRecording followed = new ReconcileRecording(installation);
@@ -48,7 +48,7 @@ final class ReconcileRecording implements AutoCloseable {
         try {
             stream = EventStream.openRepository(folder(installation.process().file(REPOSITORY)));
             stream.setReuse(false);
-            stream.onEvent(EVENT, event -> passes.add(pass(event)));
+            stream.onEvent(EVENT, event -> reconciles.add(reconcile(event)));
             stream.startAsync();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -62,19 +62,20 @@ final class ReconcileRecording implements AutoCloseable {
         }
     }
 
-    private static Pass pass(RecordedEvent event) {
-        return new Pass(
+    private static Reconcile reconcile(RecordedEvent event) {
+        return new Reconcile(
                 event.getString("name"), event.getEndTime(), event.getDuration().toNanos() / 1e6);
     }
 
-    /** How long the passes over the wanted clusters took that ended in that time, in milliseconds; at least one. */
+    /** How long the reconciles of the wanted clusters took that ended in that time, in milliseconds; at least one. */
     List<Double> between(Instant from, Instant to, Predicate<String> wanted) {
-        Waiting.until("what was recorded by then", PATIENCE, () -> "", () -> passes.stream()
-                .anyMatch(pass -> pass.ended().isAfter(to)));
-        return passes.stream()
-                .filter(pass -> wanted.test(pass.cluster()))
-                .filter(pass -> !pass.ended().isBefore(from) && !pass.ended().isAfter(to))
-                .map(Pass::milliseconds)
+        Waiting.until("what was recorded by then", PATIENCE, () -> "", () -> reconciles.stream()
+                .anyMatch(reconcile -> reconcile.ended().isAfter(to)));
+        return reconciles.stream()
+                .filter(reconcile -> wanted.test(reconcile.cluster()))
+                .filter(reconcile ->
+                        !reconcile.ended().isBefore(from) && !reconcile.ended().isAfter(to))
+                .map(Reconcile::milliseconds)
                 .toList();
     }
 

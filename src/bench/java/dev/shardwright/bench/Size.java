@@ -16,7 +16,7 @@ enum Size {
     LARGE("bench.large", 1000),
     /** Seconds of edits, one a second. */
     EDITS("bench.edits", 600),
-    /** Seconds that each measurement of passes lasts. */
+    /** Seconds that each measurement of reconciles lasts. */
     ROUND("bench.round", 30),
     /** Rounds with and without a cluster that hangs. */
     ROUNDS("bench.rounds", 5),

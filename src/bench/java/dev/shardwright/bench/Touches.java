@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Changes an annotation of one pod after the other, which is a reason for a pass over its cluster, and for nothing else. */
+/** Changes an annotation of one pod after the other, which is a reason for a reconcile of its cluster, and for nothing else. */
 final class Touches implements AutoCloseable {
     private static final int CONNECTIONS = 4;
     private static final int CLUSTERS_A_CONNECTION = 2;
