@@ -154,8 +154,8 @@
     </dependency>
 
     <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-junit5</artifactId>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -208,7 +208,6 @@
           <execution>
             <goals>
               <goal>build</goal>
-              <goal>generate-code</goal>
             </goals>
           </execution>
         </executions>
