@@ -18,6 +18,7 @@ up() {
   [ "$want" -le 9 ] || die "NODES can be at most 9"
   [ "$(nodes)" = 0 ] || [ "$(nodes)" = "$want" ] || die "the cluster has $(nodes) nodes, not $want: run dev/cluster down first"
   if healthy; then
+    load "$IMAGES"/*.tar
     say "the cluster already runs: $(nodes) nodes; export KUBECONFIG=$ADMIN_CONFIG"
     return 0
   fi
