@@ -112,7 +112,7 @@ class A01QuickstartTest {
             Console.say("  " + made + ", of these events: " + made.events().size());
             writes.add(made.size());
         }
-        space.close();
+        space.delete();
     }
 
     private void byHand(Spaces spaces) {
@@ -122,7 +122,7 @@ class A01QuickstartTest {
         baseline.apply(space).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
         byHand.add(seconds(began, Instant.now()));
         Console.say("  by hand: green after %.1f s".formatted(byHand.getLast()));
-        space.close();
+        space.delete();
     }
 
     private static ElasticClusterSpec spec() {

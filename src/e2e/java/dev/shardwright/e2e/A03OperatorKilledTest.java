@@ -49,7 +49,7 @@ class A03OperatorKilledTest {
     void tenMoments(Spaces spaces, Operator operator) {
         int kills = 0;
         while (kills < KILLS) {
-            int hits = form(spaces, operator, KILLS - kills);
+            int hits = form(spaces, operator, KILLS - kills, LONGEST_PAUSE_MILLIS);
             assertThat(hits).as("kills that hit this formation").isPositive();
             kills += hits;
         }
@@ -63,7 +63,9 @@ class A03OperatorKilledTest {
         Waiting.until("a leader", Duration.ofMinutes(1), () -> "", () -> operator.leader()
                 .isPresent());
 
-        assertThat(form(spaces, operator, 2)).as("kills that hit a formation").isPositive();
+        assertThat(form(spaces, operator, 2, LONGEST_PAUSE_MILLIS))
+                .as("kills that hit a formation")
+                .isPositive();
     }
 
     @Test
@@ -72,21 +74,21 @@ class A03OperatorKilledTest {
     void tenFormations(Spaces spaces, Operator operator) {
         int kills = 0;
         for (int i = 0; i < KILLS; i++) {
-            kills += form(spaces, operator, 1);
+            kills += form(spaces, operator, 1, LONGEST_PAUSE_MILLIS * 3);
         }
         assertThat(kills).as("kills that hit a formation").isGreaterThanOrEqualTo(KILLS / 2);
     }
 
     /** Forms a cluster of three, kills the operator so often on the way, and says how many kills came before green. */
-    private int form(Spaces spaces, Operator operator, int kills) {
+    private int form(Spaces spaces, Operator operator, int kills, int longestPause) {
         var space = spaces.open("a3");
         Instant began = Instant.now();
         Cluster cluster = space.apply(ClusterManifest.load("mixed"));
         int done = 0;
         try (Sampler<String> uuids =
                 Sampler.every(Duration.ofSeconds(1), () -> cluster.status().map(ElasticClusterStatus::clusterUUID))) {
-            int longest = kills == 1 ? LONGEST_PAUSE_MILLIS * 5 : LONGEST_PAUSE_MILLIS;
-            while (done < kills && !Waiting.within(Duration.ofMillis(random.nextInt(longest)), cluster::isGreen)) {
+
+            while (done < kills && !Waiting.within(Duration.ofMillis(random.nextInt(longestPause)), cluster::isGreen)) {
                 Console.say("  kill %d, %.1f s into the formation: %s"
                         .formatted(
                                 done + 1,
@@ -100,7 +102,7 @@ class A03OperatorKilledTest {
         }
         assertThat(cluster.elastic().uuids()).as("UUIDs that the nodes name").containsExactly(cluster.uuid());
         assertThat(cluster.elastic().nodes()).hasSize(3);
-        space.close();
+        space.delete();
         return done;
     }
 }

@@ -51,7 +51,7 @@ class A05MaxMapCountTest {
         assertThat(cluster.file("single-node-0", FILE).trim()).isEqualTo(ENOUGH);
         String node = cluster.pods().getFirst().getSpec().getNodeName();
         assertThat(hosts.run(node, "cat " + FILE).trim()).isEqualTo(ENOUGH);
-        cluster.space().close();
+        cluster.space().delete();
     }
 
     @Test
@@ -68,6 +68,6 @@ class A05MaxMapCountTest {
         assertThat(cluster.pods()).allSatisfy(pod -> assertThat(pod.getSpec().getInitContainers())
                 .allSatisfy(
                         c -> assertThat(c.getSecurityContext().getPrivileged()).isNotEqualTo(true)));
-        cluster.space().close();
+        cluster.space().delete();
     }
 }

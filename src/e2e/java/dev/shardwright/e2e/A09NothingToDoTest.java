@@ -11,6 +11,7 @@ import dev.shardwright.e2e.harness.HttpTrace;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.SharedCluster;
+import dev.shardwright.e2e.harness.Space;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,6 +76,7 @@ class A09NothingToDoTest {
 
     /** What comes before (a formation, a restart) has to be over: 20 seconds without a write. */
     private static void settled(Cluster cluster, AuditLog audit) {
+        Space.awaitDeleted();
         Waiting.until(
                 "20 s without a write",
                 Duration.ofMinutes(3),

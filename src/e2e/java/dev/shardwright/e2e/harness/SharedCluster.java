@@ -64,7 +64,7 @@ public final class SharedCluster implements AutoCloseable {
     /** Takes it away; the next case that wants it gets a new one. */
     public void discard() {
         if (space != null) {
-            space.close();
+            space.delete();
             space = null;
             formation = null;
         }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Assumptions;
 /** A namespace of a test's own. */
 public final class Space implements AutoCloseable {
     private static final List<Space> OPEN = new CopyOnWriteArrayList<>();
+    private static final List<Space> DELETED = new CopyOnWriteArrayList<>();
     private static final Duration REMOVAL = Duration.ofMinutes(4);
     private static final String FIELD_MANAGER = "e2e";
     private static final String LABEL = "shardwright.dev/e2e";
@@ -135,8 +136,26 @@ public final class Space implements AutoCloseable {
         return other;
     }
 
+    /** Deletes it, and waits until it is gone. */
     @Override
     public void close() {
+        delete();
+        if (DELETED.remove(this)) {
+            Waiting.until(
+                    "namespace " + name + " gone",
+                    REMOVAL,
+                    this::pods,
+                    () -> client.namespaces().withName(name).get() == null);
+        }
+    }
+
+    /** Waits until all deleted namespaces are gone. Until then, the operator can write to remove its finalizers. */
+    public static void awaitDeleted() {
+        DELETED.forEach(Space::close);
+    }
+
+    /** Deletes it, and waits only until its pods are gone. The run fails at its end if the namespace still exists. */
+    public void delete() {
         if (!OPEN.remove(this)) {
             return;
         }
@@ -150,11 +169,7 @@ public final class Space implements AutoCloseable {
         client.pods().inNamespace(name).withGracePeriod(1).delete();
         Waiting.until("no pods left in " + name, REMOVAL, this::pods, this::isEmpty);
         client.namespaces().withName(name).delete();
-        Waiting.until(
-                "namespace " + name + " gone",
-                REMOVAL,
-                this::pods,
-                () -> client.namespaces().withName(name).get() == null);
+        DELETED.add(this);
     }
 
     private boolean isEmpty() {

@@ -27,6 +27,6 @@ public final class Spaces implements AutoCloseable {
 
     @Override
     public void close() {
-        spaces.reversed().forEach(Space::close);
+        spaces.reversed().forEach(Space::delete);
     }
 }

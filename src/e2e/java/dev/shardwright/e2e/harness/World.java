@@ -74,8 +74,9 @@ public final class World implements AutoCloseable {
     @Override
     public void close() {
         shared.close();
-        Space.open().forEach(Space::close);
+        Space.open().forEach(Space::delete);
         hosts.close();
+        Space.awaitDeleted();
         client.close();
     }
 }
