@@ -49,7 +49,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private final Registration wanted;
     private Duration retry = RETRY;
 
-    /** What the status does not contain. After a restart of the operator, the status is sufficient. */
+    /** What the status does not contain. It is lost when the operator restarts. */
     static final class Memory {
         /** The digest of the last registration that was sent; empty if none was sent yet. */
         private String sent = "";
@@ -90,9 +90,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             new RepositoryPrerequisites(run.resource(), references).check();
             if (!isVerified()) {
                 boolean isNew = register();
-                if (isNew || memory.verification.isPresent() || verifiedFor().isEmpty()) {
+                if (isNew || !isVerifiedByEarlierProcess()) {
                     verify();
-                } else { // by an earlier process of the operator
+                } else {
                     memory.verification = Optional.of(new Verification(credentials(), Optional.empty()));
                 }
             }
@@ -116,6 +116,13 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                                         .filter(n -> !n.containsAll(members()))
                                         .isEmpty())
                         .isPresent();
+    }
+
+    /** The status does not say which keys were verified, and they may have changed while no operator ran. */
+    private boolean isVerifiedByEarlierProcess() {
+        return memory.verification.isEmpty()
+                && verifiedFor().isPresent()
+                && credentials().isEmpty();
     }
 
     private Optional<Duration> verifiedFor() {

@@ -260,8 +260,9 @@ class RepositoryWorkflowTest {
         assertThat(world.requests).as("as many as before, but another one").contains("verifyRepository");
     }
 
-    @Test
-    void newCredentialsAreVerifiedAtOnce() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newCredentialsAreVerifiedAtOnce(boolean whileTheOperatorIsDown) {
         world = new RepositoryWorld(
                 repo("r").s3(bucket(null, null, null, new S3Credentials(S3Credentials.Type.Static, "k", null))));
         Map<String, String> keys = new TreeMap<>(Map.of("access_key", "YQ==", "secret_key", "YQ=="));
@@ -274,8 +275,13 @@ class RepositoryWorkflowTest {
         ready();
         keys.put("secret_key", "Yg==");
         world.credentials.get().setData(Map.copyOf(keys));
+        if (whileTheOperatorIsDown) {
+            world.restartOperator();
+        }
         world.pass();
         assertThat(world.requests).contains("verifyRepository");
+        world.pass();
+        assertThat(world.requests).isEmpty();
         world.credentials.get().setData(Map.of("access_key", "YQ=="));
         world.pass();
         assertReady("False", "SecretMissing", RETRY);
