@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two clusters of the operator's own and one bucket: one writes its snapshots there, the other one only reads. */
 @EndToEnd
-@Order(EndToEnd.LONG)
+@Order(EndToEnd.LONGEST)
 @DisplayName("C8 managed clusters and S3")
 class C08ManagedS3Test {
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -18,10 +18,12 @@ import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Indices as people have them: with rollover aliases, allocation filters, blocks, and those of Elasticsearch itself. */
 @EndToEnd
+@Order(EndToEnd.LONGEST)
 @DisplayName("C9 real indices")
 class C09RealIndicesTest {
     private static final Duration SOON = Duration.ofMinutes(3);
