@@ -9,9 +9,8 @@ import java.util.Optional;
 
 /** Progress in percent, and the remaining time. */
 public final class Progress {
-    private static final Duration POLL = Duration.ofSeconds(1);
-    private static final Duration SLOW_POLL = Duration.ofSeconds(5);
-    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final long SHORTEST_POLL_MILLIS = 200;
+    private static final long LONGEST_POLL_MILLIS = 5000;
     private static final int WHOLE = 100;
     /** Below this percentage, no remaining time is calculated. */
     private static final int MEANINGFUL = 5;
@@ -46,16 +45,16 @@ public final class Progress {
     }
 
     /**
-     * The time until the progress is read again. It is longer for tasks that have run for a while.
+     * The time until the progress is read again: a twentieth of the time since the start, between 200 ms and 5 s. So
+     * polling adds at most 5 % to the duration of a task that takes more than four seconds.
      *
      * @param startedAt null if it is not known
      */
     public static Duration pollInterval(String startedAt, Instant now) {
-        return Timestamps.parse(startedAt)
-                        .filter(start -> start.plus(LONG).isBefore(now))
-                        .isPresent()
-                ? SLOW_POLL
-                : POLL;
+        long elapsed = Timestamps.parse(startedAt)
+                .map(start -> Duration.between(start, now).toMillis())
+                .orElse(Long.MAX_VALUE);
+        return Duration.ofMillis(Math.clamp(elapsed / 20, SHORTEST_POLL_MILLIS, LONGEST_POLL_MILLIS));
     }
 
     /** A duration in short form: 42s, 15m, 3h. */

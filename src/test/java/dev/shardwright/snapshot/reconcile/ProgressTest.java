@@ -5,11 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressTest {
+    @ParameterizedTest(name = "after {0} s, the next poll is in {1} ms")
+    @CsvSource({"-60, 200", "0, 200", "5, 250", "60, 3000", "3600, 5000"})
+    void pollingAddsAtMostFivePercentToTheDuration(int seconds, int millis) {
+        Instant start = Instant.parse("2026-01-01T12:00:00Z");
+
+        assertThat(Progress.pollInterval(start.toString(), start.plusSeconds(seconds)))
+                .hasMillis(millis);
+    }
+
     @ParameterizedTest(name = "{0} of {1} shards, {2} of {3} bytes: {4} %")
     @CsvSource({
         " 1,  4,   0,   0, 25",

@@ -307,13 +307,16 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void itIsPolledOnceASecondAndLessOftenLater() {
+    void itIsPolledOftenAtFirstAndLessOftenLater() {
         RestoreWorld world = world(new CheckedCluster() {
             @Override
             public void copyShards() {}
         });
-        runFor(world, 80);
-        assertThat(world.sleeps).startsWith(Duration.ofSeconds(1)).endsWith(Duration.ofSeconds(5));
+        runFor(world, 110);
+        assertThat(world.sleeps)
+                .startsWith(Duration.ofMillis(200))
+                .endsWith(Duration.ofSeconds(5))
+                .hasSizeLessThan(100);
         assertThat(world.written).as("a percentage is no news").hasSizeLessThan(10);
     }
 
