@@ -42,6 +42,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     /** The newest snapshots are sufficient to find out who has written last. */
     private static final int NEWEST = 50;
 
+    private static final String NO_CREDENTIALS = "";
+
     private final WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run;
     private final RepositoryReferences references;
     private final TargetCluster cluster;
@@ -93,7 +95,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 if (isNew || !isVerifiedByEarlierProcess()) {
                     verify();
                 } else {
-                    memory.verification = Optional.of(new Verification(credentials(), Optional.empty()));
+                    memory.verification = Optional.of(new Verification(NO_CREDENTIALS, Optional.empty()));
                 }
             }
             run.write(report().unchanged());
@@ -122,7 +124,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private boolean isVerifiedByEarlierProcess() {
         return memory.verification.isEmpty()
                 && verifiedFor().isPresent()
-                && credentials().isEmpty();
+                && credentials().equals(NO_CREDENTIALS);
     }
 
     private Optional<Duration> verifiedFor() {
@@ -266,7 +268,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         return references
                 .credentials(run.resource())
                 .map(secret -> Digest.shortOf(secret.getData()))
-                .orElse("");
+                .orElse(NO_CREDENTIALS);
     }
 
     @Override
