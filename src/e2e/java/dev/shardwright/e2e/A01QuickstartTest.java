@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The quickstart sample becomes a cluster, and not much slower than the same StatefulSets applied by hand. */
 @EndToEnd
+@Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("A1 quickstart")
 class A01QuickstartTest {

@@ -80,7 +80,7 @@ class A03OperatorKilledTest {
     }
 
     /** Forms a cluster of three, kills the operator so often on the way, and says how many kills came before green. */
-    private int form(Spaces spaces, Operator operator, int kills, int longestPause) {
+    private int form(Spaces spaces, Operator operator, int kills, int longestPauseMillis) {
         var space = spaces.open("a3");
         Instant began = Instant.now();
         Cluster cluster = space.apply(ClusterManifest.load("mixed"));
@@ -88,7 +88,8 @@ class A03OperatorKilledTest {
         try (Sampler<String> uuids =
                 Sampler.every(Duration.ofSeconds(1), () -> cluster.status().map(ElasticClusterStatus::clusterUUID))) {
 
-            while (done < kills && !Waiting.within(Duration.ofMillis(random.nextInt(longestPause)), cluster::isGreen)) {
+            while (done < kills
+                    && !Waiting.within(Duration.ofMillis(random.nextInt(longestPauseMillis)), cluster::isGreen)) {
                 Console.say("  kill %d, %.1f s into the formation: %s"
                         .formatted(
                                 done + 1,

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Mistakes of a user on a running cluster: each is told in words, and nothing changes. */
 @EndToEnd
 @Tag("full")
+@Tag(EndToEnd.MEASURES)
 @Isolated("counts the writes of the operator")
 @DisplayName("A8 bad input")
 class A08BadInputTest {

@@ -11,7 +11,6 @@ import dev.shardwright.e2e.harness.HttpTrace;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.SharedCluster;
-import dev.shardwright.e2e.harness.Space;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** A cluster that is as it should be costs nothing. */
 @EndToEnd
+@Tag(EndToEnd.MEASURES)
 @Isolated("counts what the operator does when nothing happens")
 @DisplayName("A9 nothing to do")
 class A09NothingToDoTest {
@@ -54,10 +54,11 @@ class A09NothingToDoTest {
         Waiting.during("green and nothing to do", time, cluster::progress, cluster::isGreen);
         Instant to = Instant.now();
 
-        long toElasticsearch = trace.requests(from, to);
+        // In whole minutes: the wait ends up to two seconds later, and one more poll can be in that time.
+        long toElasticsearch = trace.requests(from, from.plus(time));
         trace.stop();
         Requests made = audit.of(Operator.USER, from, to);
-        double aMinute = toElasticsearch * 60.0 / Duration.between(from, to).toSeconds();
+        double aMinute = (double) toElasticsearch / time.toMinutes();
         Console.say("  the operator: " + made + "; to Elasticsearch " + aMinute + " a minute");
         figures.record("no-op-writes", made.writes().size());
         figures.record("no-op-reads", made.reads().size());
@@ -76,7 +77,6 @@ class A09NothingToDoTest {
 
     /** What comes before (a formation, a restart) has to be over: 20 seconds without a write. */
     private static void settled(Cluster cluster, AuditLog audit) {
-        Space.awaitDeleted();
         Waiting.until(
                 "20 s without a write",
                 Duration.ofMinutes(3),

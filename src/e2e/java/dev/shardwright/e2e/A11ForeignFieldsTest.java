@@ -25,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Other people and controllers write to our objects too. */
 @EndToEnd
 @Tag("full")
+@Tag(EndToEnd.MEASURES)
 @Isolated("counts the writes of the operator")
 @DisplayName("A11 foreign fields")
 class A11ForeignFieldsTest {

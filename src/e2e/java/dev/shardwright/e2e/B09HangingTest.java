@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** One Elasticsearch that accepts connections and never answers is nobody else's trouble. */
 @EndToEnd
+@Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("B9 a hanging Elasticsearch")
 @Tag("full")

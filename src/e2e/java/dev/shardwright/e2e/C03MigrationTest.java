@@ -129,7 +129,7 @@ class C03MigrationTest {
         Waiting.until(
                 "the application's name", SOON, () -> resources.state(Migration.class, "up", ""), () -> leads(space)
                         .startsWith("old-http"));
-        try (MovingWriter writer = new MovingWriter(() -> leads(space).startsWith("old") ? from : to, "orders")) {
+        try (MovingWriter writer = new MovingWriter(() -> leads(space).startsWith("old") ? before : after, "orders")) {
             resources.await(Migration.class, "up", "Copied", "True", "Verified", SOON);
             int copied = writer.acknowledged();
             assertThat(copied).as("written while it was copied").isPositive();

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What the care of a Restore costs: its checks, its polling, its records. */
 @EndToEnd
+@Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("C7 speed of a restore")
 class C07SpeedTest {

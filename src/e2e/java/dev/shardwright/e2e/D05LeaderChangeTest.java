@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two operators, and specs that change all the time: one of them works, then the other. */
 @EndToEnd
+@Tag(EndToEnd.MEASURES)
 @Isolated("kills the operator")
 @DisplayName("D5 leader change")
 @Tag("full")
@@ -50,11 +50,6 @@ class D05LeaderChangeTest {
 
     /** From when it was last renewed: it lasts for fifteen seconds, and the others look every three. */
     private static final Duration AFTER_A_KILL = Duration.ofSeconds(18);
-
-    @BeforeEach
-    void noWritesForEarlierTests() {
-        Space.awaitDeleted();
-    }
 
     @Test
     @DisplayName("D5 leader stopped five times under edits: the other works within 3 s, and never both")

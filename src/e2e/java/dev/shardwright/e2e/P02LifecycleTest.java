@@ -36,7 +36,6 @@ class P02LifecycleTest {
         OldIndices old = new OldIndices(
                 new Resources(space), space.apply(manifest).awaitGreen().elastic(), "clusterRef: {name: single}");
         rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/p2}", index -> {});
-        space.close();
     }
 
     @Test
@@ -60,7 +59,6 @@ class P02LifecycleTest {
         assertThat(times.getLast())
                 .as("with one segment instead of %s", SEGMENTS)
                 .isLessThan(times.getFirst() * 1.5);
-        space.close();
     }
 
     private static void rulesAreApplied(OldIndices old, String location, Consumer<String> beforeAndAfterMerge) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** How many lines the log stack takes, what limits it, and how long it needs after Elasticsearch was away. */
 @EndToEnd
+@Tag(EndToEnd.MEASURES)
 @Isolated("measures")
 @DisplayName("S3 speed of the log stack")
 @Tag("full")

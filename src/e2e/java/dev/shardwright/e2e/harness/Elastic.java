@@ -177,10 +177,13 @@ public final class Elastic implements AutoCloseable {
                 }
             }
         }
-        IllegalStateException none = new IllegalStateException("no ready node answers " + method + " " + path);
+        IllegalStateException none = new IllegalStateException("no ready node answers " + method + " " + path + ": "
+                + (failures.isEmpty() ? "no pod is ready" : failures.getLast().getMessage()));
         failures.forEach(none::addSuppressed);
-        // Passwords and authorities change: the next request reads them again.
-        close();
+        if (failures.stream().noneMatch(f -> f instanceof PodHttp.Refused refused && refused.isAuthenticated())) {
+            // Passwords and authorities change: the next request reads them again.
+            close();
+        }
         throw none;
     }
 

@@ -19,4 +19,7 @@ public @interface EndToEnd {
     int LONGEST = 1;
 
     int LONG = 2;
+
+    /** For {@code @Tag}: the test counts requests or compares times, so namespaces of earlier tests must be gone. */
+    String MEASURES = "measures";
 }

@@ -36,6 +36,9 @@ final class Harness
     @Override
     public void beforeEach(ExtensionContext context) {
         Console.begin(context.getDisplayName());
+        if (context.getTags().contains(EndToEnd.MEASURES)) {
+            Space.awaitDeleted();
+        }
     }
 
     @Override
@@ -95,6 +98,7 @@ final class Harness
         World world = new World();
         if (LocalKubernetes.isTarget()) {
             Space.sweep(world.client());
+            ReadyPodsFirst.start(world.client());
         }
         return world;
     }

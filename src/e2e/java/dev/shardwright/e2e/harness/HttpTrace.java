@@ -43,18 +43,23 @@ public final class HttpTrace {
                     .usingTimestamps()
                     .sinceTime(from.toString())
                     .getLog();
-            requests += log.lines().filter(line -> counts(line, to)).count();
+            requests += log.lines().filter(line -> counts(line, from, to)).count();
         }
         return requests;
     }
 
-    private static boolean counts(String line, Instant to) {
+    /** The log can begin up to a second before the requested time. */
+    private static boolean counts(String line, Instant from, Instant to) {
         Matcher request = REQUEST.matcher(line);
         return request.find()
                 && !request.group(1).contains("127.0.0.1")
                 && !request.group(1).contains("[::1]")
                 && !request.group(1).contains("0:0:0:0:0:0:0:1")
-                && !Instant.parse(line.substring(0, line.indexOf(' '))).isAfter(to);
+                && time(line).isAfter(from) && !time(line).isAfter(to);
+    }
+
+    private static Instant time(String line) {
+        return Instant.parse(line.substring(0, line.indexOf(' ')));
     }
 
     private void level(String level) {

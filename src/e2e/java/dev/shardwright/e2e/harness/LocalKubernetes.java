@@ -71,7 +71,7 @@ public final class LocalKubernetes {
     }
 
     /** Makes one of the images of dev/images, unless it is there already, and puts it on those nodes that lack it. */
-    static void load(String... image) {
+    static synchronized void load(String... image) {
         Assumptions.assumeTrue(
                 Files.exists(Path.of("/etc/debian_version")) && "root".equals(System.getProperty("user.name")),
                 "needs an image that dev/images makes on Debian and Ubuntu only, as root");
@@ -82,7 +82,11 @@ public final class LocalKubernetes {
 
     /** The jar that the operator's image was made from. */
     public static Path operatorJar() {
-        try (Stream<Path> files = Files.list(Path.of("target"))) {
+        return operatorJar(Path.of(""));
+    }
+
+    public static Path operatorJar(Path checkout) {
+        try (Stream<Path> files = Files.list(checkout.resolve("target"))) {
             return files.filter(f -> f.toString().endsWith("-runner.jar"))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("no jar in target: run make jar"));

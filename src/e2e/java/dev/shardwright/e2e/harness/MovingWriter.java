@@ -3,7 +3,9 @@ package dev.shardwright.e2e.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -17,7 +19,8 @@ public final class MovingWriter implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(100);
     private static final int PAGE = 500;
 
-    private final Supplier<Elastic> name;
+    private final Supplier<Cluster> name;
+    private final Map<String, Elastic> connections = new HashMap<>();
     private final String index;
     private final Set<Integer> acknowledged = new TreeSet<>();
     private final Repeatedly writing;
@@ -28,16 +31,18 @@ public final class MovingWriter implements AutoCloseable {
      *
      * @param name where the name leads to at that moment
      */
-    public MovingWriter(Supplier<Elastic> name, String index) {
+    public MovingWriter(Supplier<Cluster> name, String index) {
         this.name = name;
         this.index = index;
         this.writing = Repeatedly.every("moving writer", PACE, this::write);
     }
 
     private synchronized void write() {
+        Cluster cluster = name.get();
+        Elastic elastic = connections.computeIfAbsent(cluster.name(), any -> cluster.keptOpen());
         try {
             JsonNode answer =
-                    name.get().send("PUT", "/%s/_doc/live-%d".formatted(index, next), "{\"live\":%d}".formatted(next));
+                    elastic.send("PUT", "/%s/_doc/live-%d".formatted(index, next), "{\"live\":%d}".formatted(next));
             if (Set.of("created", "updated").contains(answer.path("result").asText())) {
                 acknowledged.add(next++);
             }
@@ -73,5 +78,6 @@ public final class MovingWriter implements AutoCloseable {
     @Override
     public void close() {
         writing.close();
+        connections.values().forEach(Elastic::close);
     }
 }

@@ -12,6 +12,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,9 @@ import org.apache.hc.core5.ssl.SSLContexts;
  * for: they are for many requests a second, and the first one after a restart of the pod fails.
  */
 final class PodHttp implements AutoCloseable {
+    /** Slower requests are printed: they show that the machine is overloaded, before one of them times out. */
+    private static final Duration SLOW = Duration.ofSeconds(5);
+
     private final Space space;
     private final String scheme;
     private final Optional<String> authorization;
@@ -91,6 +96,7 @@ final class PodHttp implements AutoCloseable {
 
     /** The body of a successful answer. */
     String send(String pod, String method, String path, String body) {
+        Instant start = Instant.now();
         try {
             if (keeps) {
                 return exchange(kept.computeIfAbsent(pod, this::forward), pod, method, path, body);
@@ -101,6 +107,11 @@ final class PodHttp implements AutoCloseable {
         } catch (IOException | KubernetesClientException e) {
             close(kept.remove(pod));
             throw new Unreachable(pod + ": " + method + " " + path + ": " + e, e);
+        } finally {
+            Duration took = Duration.between(start, Instant.now());
+            if (took.compareTo(SLOW) > 0) {
+                Console.say("  slow request: %s %s to %s took %d ms".formatted(method, path, pod, took.toMillis()));
+            }
         }
     }
 
@@ -121,7 +132,9 @@ final class PodHttp implements AutoCloseable {
                     ? ""
                     : EntityUtils.toString(response.getEntity(), StandardCharsets.UTF_8);
             if (response.getCode() >= 300) {
-                throw new Refused(pod + ": " + response.getCode() + " to " + method + " " + path + ": " + text);
+                throw new Refused(
+                        response.getCode(),
+                        pod + ": " + response.getCode() + " to " + method + " " + path + ": " + text);
             }
             return text;
         });
@@ -174,8 +187,15 @@ final class PodHttp implements AutoCloseable {
         @Serial
         private static final long serialVersionUID = 1L;
 
-        Refused(String message) {
+        private final int status;
+
+        Refused(int status, String message) {
             super(message, null);
+            this.status = status;
+        }
+
+        boolean isAuthenticated() {
+            return status != 401;
         }
     }
 }

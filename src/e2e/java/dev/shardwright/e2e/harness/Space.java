@@ -2,10 +2,14 @@ package dev.shardwright.e2e.harness;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -150,7 +154,7 @@ public final class Space implements AutoCloseable {
     }
 
     /** Waits until all deleted namespaces are gone. Until then, the operator can write to remove its finalizers. */
-    public static void awaitDeleted() {
+    static void awaitDeleted() {
         DELETED.forEach(Space::close);
     }
 
@@ -159,6 +163,8 @@ public final class Space implements AutoCloseable {
         if (!OPEN.remove(this)) {
             return;
         }
+        // A Migration that blocks writes keeps its finalizer until its source accepts them again.
+        client.resources(Migration.class).inNamespace(name).list().getItems().forEach(this::forceDeletion);
         // Pods first: a namespace that is deleted over running pods is looked at again only after half of their grace
         // period. Nobody needs their data any more, so they get no time to stop.
         client.resources(Kibana.class).inNamespace(name).delete();
@@ -170,6 +176,11 @@ public final class Space implements AutoCloseable {
         Waiting.until("no pods left in " + name, REMOVAL, this::pods, this::isEmpty);
         client.namespaces().withName(name).delete();
         DELETED.add(this);
+    }
+
+    private void forceDeletion(Migration migration) {
+        client.resource(migration).patch(PatchContext.of(PatchType.JSON_MERGE), """
+                        {"metadata": {"annotations": {"%s": "true"}}}""".formatted(Labels.FORCE_DELETE));
     }
 
     private boolean isEmpty() {
