@@ -10,7 +10,8 @@ import java.util.concurrent.TimeoutException;
 
 /** Runs a command in a container and returns what it printed. */
 public final class Exec {
-    private static final int TIMEOUT_SECONDS = 30;
+    /** Some commands start a JVM, while other tests use both cores. */
+    private static final int TIMEOUT_SECONDS = 120;
 
     private Exec() {}
 

@@ -55,7 +55,8 @@ public final class HttpTrace {
                 && !request.group(1).contains("127.0.0.1")
                 && !request.group(1).contains("[::1]")
                 && !request.group(1).contains("0:0:0:0:0:0:0:1")
-                && time(line).isAfter(from) && !time(line).isAfter(to);
+                && time(line).isAfter(from)
+                && !time(line).isAfter(to);
     }
 
     private static Instant time(String line) {

@@ -44,6 +44,13 @@ final class PodHttp implements AutoCloseable {
     /** Slower requests are printed: they show that the machine is overloaded, before one of them times out. */
     private static final Duration SLOW = Duration.ofSeconds(5);
 
+    /**
+     * For a write that is not tried again. The first bulk request of a new node needs seconds of CPU time on each copy,
+     * while other tests use both cores.
+     */
+    private static final RequestConfig SINGLE_WRITE =
+            RequestConfig.custom().setResponseTimeout(2, TimeUnit.MINUTES).build();
+
     private final Space space;
     private final String scheme;
     private final Optional<String> authorization;
@@ -124,6 +131,9 @@ final class PodHttp implements AutoCloseable {
         HttpUriRequestBase request =
                 new HttpUriRequestBase(method, URI.create(scheme + "://localhost:" + forward.getLocalPort() + path));
         authorization.ifPresent(a -> request.setHeader("Authorization", a));
+        if (!keeps && !method.equals("GET")) {
+            request.setConfig(SINGLE_WRITE);
+        }
         if (body != null) {
             request.setEntity(new StringEntity(body, ContentType.APPLICATION_JSON));
         }
