@@ -29,10 +29,8 @@ final class Bench {
             Console.say("\n== %s: %s".formatted(section.name(), section.title()));
             try {
                 Report.Part part = measured(section);
-                Report report = Report.read(file).with(part, ORDER);
-                report.write(file);
-                if (file.equals(Published.FIGURES)) {
-                    Published.write(report);
+                if (!(section instanceof CompareSection)) {
+                    store(part, file);
                 }
                 Console.say("\n" + Table.all(new Report(List.of(part))));
             } catch (RuntimeException | AssertionError e) {
@@ -44,6 +42,14 @@ final class Bench {
         System.exit(failed.isEmpty() ? 0 : 1);
     }
 
+    private static void store(Report.Part part, Path file) {
+        Report report = Report.read(file).with(part, ORDER);
+        report.write(file);
+        if (file.equals(Published.FIGURES)) {
+            Published.write(report);
+        }
+    }
+
     private static Report.Part measured(Section section) {
         List<Line> lines = section.measure();
         String day = LocalDate.now(Clock.systemUTC()).toString();
@@ -52,6 +58,7 @@ final class Bench {
 
     private static Section section(String name) {
         return switch (name) {
+            case "compare" -> new CompareSection();
             case "one" -> new OneSection();
             case "passes" -> new PassesSection();
             case "shards" -> new ShardsSection();
@@ -60,7 +67,7 @@ final class Bench {
                 MassSection.clusters(name)
                         .<Section>map(MassSection::new)
                         .orElseThrow(() -> new IllegalArgumentException("no section " + name + ": there are "
-                                + String.join(", ", ORDER) + ", and mass-N for any N"));
+                                + String.join(", ", ORDER) + ", compare, and mass-N for any N"));
         };
     }
 }

@@ -15,44 +15,52 @@ import java.util.stream.Stream;
 import jdk.jfr.consumer.EventStream;
 import jdk.jfr.consumer.RecordedEvent;
 
-/** Every reconcile of the operator in its pod, as its flight recorder tells: when it was, and how long. */
+/** The time and duration of each reconcile, from the flight recorder of the operator. */
 final class ReconcileRecording implements AutoCloseable {
     private static final String EVENT = "dev.shardwright.Reconcile";
     private static final String VARIABLE = "JAVA_TOOL_OPTIONS";
     private static final String REPOSITORY = "/tmp/reconciles";
-    private static final String OPTIONS = "-XX:FlightRecorderOptions:repository=" + REPOSITORY
-            + " -XX:StartFlightRecording:settings=none,+" + EVENT + "#enabled=true";
 
     /** What is recorded is written once a second. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final Installation installation;
     private final Queue<Reconcile> reconciles = new ConcurrentLinkedQueue<>();
-    private EventStream stream;
+    private final EventStream stream;
+    private final Runnable afterwards;
 
-    private ReconcileRecording(Installation installation) {
-        this.installation = installation;
+    private ReconcileRecording(Path repository, Runnable afterwards) {
+        this.afterwards = afterwards;
+        try {
+            stream = EventStream.openRepository(folder(repository));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        stream.setReuse(false);
+        stream.onEvent(EVENT, event -> reconciles.add(reconcile(event)));
+        stream.startAsync();
     }
 
     private record Reconcile(String cluster, Instant ended, double milliseconds) {}
 
-    /** Starts the operator anew with a recording of nothing but reconciles, and follows it. */
+    /** Restarts the operator with a recording of its reconciles, and follows it. */
     static ReconcileRecording of(Installation installation) {
-        installation.operator().with(VARIABLE, OPTIONS);
-        ReconcileRecording followed = new ReconcileRecording(installation);
-        followed.follow();
-        return followed;
+        installation.operator().with(VARIABLE, String.join(" ", options(Path.of(REPOSITORY))));
+        return new ReconcileRecording(
+                installation.process().file(REPOSITORY),
+                () -> installation.operator().with(VARIABLE, null));
     }
 
-    private void follow() {
-        try {
-            stream = EventStream.openRepository(folder(installation.process().file(REPOSITORY)));
-            stream.setReuse(false);
-            stream.onEvent(EVENT, event -> reconciles.add(reconcile(event)));
-            stream.startAsync();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Follows the recording of a process that was started with {@link #options}. */
+    static ReconcileRecording in(Path repository) {
+        return new ReconcileRecording(repository, () -> {});
+    }
+
+    /** The options with which Java records only reconciles. */
+    static String[] options(Path repository) {
+        return new String[] {
+            "-XX:FlightRecorderOptions:repository=" + repository,
+            "-XX:StartFlightRecording:settings=none,+" + EVENT + "#enabled=true"
+        };
     }
 
     /** A process has a folder of its own in it. */
@@ -82,6 +90,6 @@ final class ReconcileRecording implements AutoCloseable {
     @Override
     public void close() {
         stream.close();
-        installation.operator().with(VARIABLE, null);
+        afterwards.run();
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 
 /**
  * Clusters that the operator takes for real ones: their pods exist, and the benchmark says that they run, at addresses where
- * it plays Elasticsearch. These are on the loopback device, and go with this object.
+ * it plays Elasticsearch. These are on the loopback device until dev/bench ends.
  */
 final class SimulatedClusters implements AutoCloseable {
     private static final String RANGE = System.getenv("SIMULATED_NODES");
@@ -25,8 +25,16 @@ final class SimulatedClusters implements AutoCloseable {
     private final Space space;
     private final List<SimulatedElasticsearch> servers = new ArrayList<>();
 
+    private final int firstAddress;
+
     SimulatedClusters(Space space) {
+        this(space, 0);
+    }
+
+    /** @param firstAddress the number of addresses that other simulated clusters use */
+    SimulatedClusters(Space space, int firstAddress) {
         this.space = space;
+        this.firstAddress = firstAddress;
         Installation.run("ip", "address", "replace", RANGE, "dev", "lo");
     }
 
@@ -79,8 +87,8 @@ final class SimulatedClusters implements AutoCloseable {
                 .withName(Names.httpCertificates(name(i)))
                 .require();
         A answers = simulation.apply(name(i), pods);
-        servers.add(SimulatedElasticsearch.of(address(i), ServerCertificate.of(certificate), answers));
-        pods.forEach(pod -> SimulatedKubelet.runs(space.client(), pod, address(i)));
+        servers.add(SimulatedElasticsearch.of(address(firstAddress + i), ServerCertificate.of(certificate), answers));
+        pods.forEach(pod -> SimulatedKubelet.runs(space.client(), pod, address(firstAddress + i)));
         return answers;
     }
 
@@ -105,6 +113,5 @@ final class SimulatedClusters implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(SimulatedElasticsearch::close);
-        Installation.run("ip", "address", "del", RANGE, "dev", "lo");
     }
 }
