@@ -39,6 +39,11 @@ final class CachedResults<T> {
         });
     }
 
+    /** Stores a result that is known without the check. */
+    synchronized void put(T result, String... texts) {
+        byDigest.put(digest(texts), result);
+    }
+
     /** The digest includes the length of each text, so that texts with another boundary have another digest. */
     private static ByteBuffer digest(String... texts) {
         try {

@@ -1,5 +1,7 @@
 package dev.shardwright.certificates;
 
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,6 +15,21 @@ public final class CertificateChecks {
     private final CachedResults<Boolean> issued = new CachedResults<>();
     private final CachedResults<Optional<LeafCheck.Reason>> pairs = new CachedResults<>();
     private final CachedResults<SuppliedCertificate> supplied = new CachedResults<>();
+
+    /** See {@link CertificateAuthority#create}. The result needs no check when it is read again. */
+    public CertificateAuthority createAuthority(String commonName, Instant now, Duration validity) {
+        CertificateAuthority authority = CertificateAuthority.create(commonName, now, validity);
+        authorities.put(true, authority.certificatePem(), authority.privateKeyPem());
+        return authority;
+    }
+
+    /** See {@link CertificateAuthority#issue}. Its key and signature need no check when they are read again. */
+    public IssuedCertificate issue(CertificateAuthority authority, LeafRequest names, Instant now, Duration validity) {
+        IssuedCertificate leaf = authority.issue(names, now, validity);
+        issued.put(true, authority.certificatePem(), leaf.certificatePem());
+        pairs.put(Optional.empty(), leaf.certificatePem(), leaf.privateKeyPem());
+        return leaf;
+    }
 
     /** See {@link CertificateInfo#parse}. */
     public Optional<CertificateInfo> info(String pem) {

@@ -42,6 +42,24 @@ class CertificateChecksTest {
     }
 
     @Test
+    void newCertificatesAreAcceptedOnlyWithTheirOwnKeyAndAuthority() {
+        CertificateChecks creator = new CertificateChecks();
+        CertificateAuthority authority = creator.createAuthority("a", NOW, YEAR);
+        IssuedCertificate leaf = creator.issue(authority, NAMES, NOW, YEAR);
+
+        assertThat(List.of(creator, new CertificateChecks())).allSatisfy(checks -> {
+            assertThat(checks.authority(authority.certificatePem(), authority.privateKeyPem()))
+                    .contains(authority);
+            assertThat(checks.authority(authority.certificatePem(), OTHER.privateKeyPem()))
+                    .isEmpty();
+            assertThat(checks.hasIssued(authority, leaf.certificatePem())).isTrue();
+            assertThat(checks.hasIssued(OTHER, leaf.certificatePem())).isFalse();
+            assertThat(checks.pair(leaf.certificatePem(), leaf.privateKeyPem())).isEmpty();
+            assertThat(checks.pair(leaf.certificatePem(), TWIN.privateKeyPem())).contains(Reason.KEY_MISMATCH);
+        });
+    }
+
+    @Test
     void timeIsNeverRemembered() {
         Instant late = NOW.plus(Duration.ofDays(300));
         assertThat(leaf(LEAF.privateKeyPem(), NOW)).isEmpty();

@@ -14,10 +14,10 @@ import java.time.Instant;
 record AuthorityPair(CertificateAuthority transport, CertificateAuthority http) {
     private static final Duration LIFETIME = Duration.ofDays(3650);
 
-    static AuthorityPair create(String cluster, Instant now) {
+    static AuthorityPair create(String cluster, CertificateChecks checks, Instant now) {
         return new AuthorityPair(
-                CertificateAuthority.create(cluster + "-transport", now, LIFETIME),
-                CertificateAuthority.create(cluster + "-http", now, LIFETIME));
+                checks.createAuthority(cluster + "-transport", now, LIFETIME),
+                checks.createAuthority(cluster + "-http", now, LIFETIME));
     }
 
     boolean expiresSoon(CertificateChecks checks, Instant now) {

@@ -79,7 +79,7 @@ final class CertificateManager {
         Optional<String> trigger =
                 Optional.ofNullable(cluster.getSpec().certificates().rotationTrigger());
         Authorities before = stored.orElseGet(() ->
-                Authorities.first(AuthorityPair.create(cluster.getMetadata().getName(), now), trigger));
+                Authorities.first(AuthorityPair.create(cluster.getMetadata().getName(), checks, now), trigger));
         RotationContext context = new RotationContext(before, leaves(before), trigger, loaded, checks, now);
         Authorities authorities =
                 RotationStep.of(context).take(context, cluster.getMetadata().getName());

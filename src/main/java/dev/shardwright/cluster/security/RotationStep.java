@@ -44,7 +44,10 @@ enum RotationStep {
         Authorities before = context.authorities();
         return switch (this) {
             case Begin ->
-                before.spreading(AuthorityPair.create(cluster, context.now()), context.trigger(), context.now());
+                before.spreading(
+                        AuthorityPair.create(cluster, context.checks(), context.now()),
+                        context.trigger(),
+                        context.now());
             case SwitchLeaves -> before.switched(context.now());
             case DropPrevious -> before.settled();
             case Rest, AwaitTrust, AwaitLeaves -> before;

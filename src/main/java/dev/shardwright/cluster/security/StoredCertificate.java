@@ -50,7 +50,7 @@ public record StoredCertificate(
         if (good) {
             return new StoredCertificate(name, certificate, key, Optional.of(trusted));
         }
-        IssuedCertificate leaf = authority.issue(names, now, LIFETIME);
+        IssuedCertificate leaf = checks.issue(authority, names, now, LIFETIME);
         return new StoredCertificate(
                 name, Optional.of(leaf.certificatePem()), Optional.of(leaf.privateKeyPem()), Optional.of(trusted));
     }
