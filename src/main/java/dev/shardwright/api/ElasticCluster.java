@@ -72,7 +72,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "UUID", jsonPath = ".status.clusterUUID", priority = 1)
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class ElasticCluster extends CustomResource<ElasticClusterSpec, ElasticClusterStatus> implements Namespaced {
+    /** This cluster if it has this instance of the spec, otherwise a copy. */
+    @SuppressWarnings("ReferenceEquality") // Equal specs can differ in the notation of quantities.
     public ElasticCluster withSpec(ElasticClusterSpec other) {
+        if (other == getSpec()) {
+            return this;
+        }
         ElasticCluster copy = new ElasticCluster();
         copy.setMetadata(getMetadata());
         copy.setStatus(getStatus());

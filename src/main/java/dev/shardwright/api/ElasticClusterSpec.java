@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** The desired state. */
 @JsonClassDescription("The desired state of the cluster.")
@@ -165,8 +166,12 @@ public record ElasticClusterSpec(
         return with(nodePools, other);
     }
 
+    @SuppressWarnings("ReferenceEquality") // Equal pools can differ in the notation of quantities.
     public ElasticClusterSpec withPools(UnaryOperator<NodePool> change) {
-        return with(nodePools.stream().map(change).toList(), http);
+        List<NodePool> changed = nodePools.stream().map(change).toList();
+        return IntStream.range(0, changed.size()).allMatch(i -> changed.get(i) == nodePools.get(i))
+                ? this
+                : with(changed, http);
     }
 
     private ElasticClusterSpec with(List<NodePool> pools, Http port) {

@@ -1,5 +1,6 @@
 package dev.shardwright.kubernetes;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -13,9 +14,12 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /**
  * Configures how the Kubernetes client reads JSON. If an informer cannot read one object of a list, the informer and
@@ -36,6 +40,9 @@ public final class ClientJson {
         mapper.getFactory().setStreamReadConstraints(LIMITS);
         // CRDs are updated before the operator, so they can have fields that it does not know yet.
         mapper.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        // They are more than half of most objects, and the operator does not use them.
+        mapper.configOverride(ObjectMeta.class)
+                .setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties("managedFields"));
         mapper.registerModule(new SimpleModule("shardwright").setDeserializerModifier(new Modifier()));
     }
 
@@ -43,7 +50,38 @@ public final class ClientJson {
     public static KubernetesSerialization serialization() {
         ObjectMapper mapper = new ObjectMapper();
         configure(mapper);
-        return new KubernetesSerialization(mapper, true);
+        return new Serialization(mapper, true);
+    }
+
+    /** For the client that Quarkus creates, with a configured mapper and the kinds that the build has found. */
+    public static KubernetesSerialization serialization(
+            ObjectMapper mapper, Class<? extends KubernetesResource>[] kinds) {
+        KubernetesSerialization serialization = new Serialization(mapper, false);
+        Stream.of(kinds).forEach(serialization::registerKubernetesResource);
+        return serialization;
+    }
+
+    /**
+     * The framework copies a resource before each reconcile, by default through JSON. Specs and statuses are records that do
+     * not change, so a copy needs only its own metadata.
+     */
+    private static final class Serialization extends KubernetesSerialization {
+        Serialization(ObjectMapper mapper, boolean searchesKinds) {
+            super(mapper, searchesKinds);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // The copy has the class of the original.
+        public <T> T clone(T object) {
+            if (!(object instanceof CustomResource<?, ?> resource)) {
+                return super.clone(object);
+            }
+            CustomResource<Object, Object> copy = ResourceDeserializer.empty(resource.getClass());
+            copy.setMetadata(resource.getMetadata().toBuilder().build());
+            copy.setSpec(resource.getSpec());
+            copy.setStatus(resource.getStatus());
+            return (T) copy;
+        }
     }
 
     private static final class Modifier extends BeanDeserializerModifier {

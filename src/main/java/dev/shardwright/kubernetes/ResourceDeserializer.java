@@ -32,9 +32,7 @@ final class ResourceDeserializer extends JsonDeserializer<CustomResource<?, ?>> 
     @Override
     public CustomResource<?, ?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         JsonNode json = withoutDeepParts(context.readTree(parser));
-        @SuppressWarnings("unchecked") // Spec and status are read as the types that the class names.
-        CustomResource<Object, Object> resource =
-                (CustomResource<Object, Object>) ClassUtil.createInstance(type.getRawClass(), true);
+        CustomResource<Object, Object> resource = empty(type.getRawClass());
         JavaType parts = type.findSuperType(CustomResource.class);
         List<String> unreadable = new ArrayList<>();
         if (json.get("metadata") instanceof ObjectNode metadata) {
@@ -44,6 +42,12 @@ final class ResourceDeserializer extends JsonDeserializer<CustomResource<?, ?>> 
         resource.setStatus(read(json.get("status"), "status", parts.containedType(1), context, unreadable));
         Unreadable.mark(resource, unreadable);
         return resource;
+    }
+
+    /** A new resource. The caller must give it a spec and a status of the types that its class names. */
+    @SuppressWarnings("unchecked")
+    static CustomResource<Object, Object> empty(Class<?> kind) {
+        return (CustomResource<Object, Object>) ClassUtil.createInstance(kind, true);
     }
 
     private static Object read(

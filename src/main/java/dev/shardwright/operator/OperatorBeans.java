@@ -1,12 +1,16 @@
 package dev.shardwright.operator;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.kubernetes.ClientJson;
 import dev.shardwright.kubernetes.RunningReconciles;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.monitoring.micrometer.MicrometerMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.kubernetes.client.KubernetesClientObjectMapper;
 import io.quarkus.kubernetes.client.KubernetesClientObjectMapperCustomizer;
+import io.quarkus.kubernetes.client.KubernetesResources;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
@@ -27,6 +31,14 @@ public class OperatorBeans {
     @Singleton
     KubernetesClientObjectMapperCustomizer clientJson() {
         return ClientJson::configure;
+    }
+
+    @Produces
+    @Singleton
+    @SuppressWarnings({"rawtypes", "unchecked"}) // Quarkus provides the kinds as a bean of this raw type.
+    KubernetesSerialization serialization(
+            @KubernetesClientObjectMapper ObjectMapper mapper, @KubernetesResources Class[] kinds) {
+        return ClientJson.serialization(mapper, kinds);
     }
 
     /** Typed, because the framework would otherwise use this bean as an additional metrics implementation. */

@@ -14,6 +14,8 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.Verification;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.lang.reflect.Constructor;
@@ -74,6 +76,30 @@ class ClientJsonTest {
         assertThat(restore.getSpec().verification()).isEqualTo(Verification.Counts);
         assertThat(Unreadable.in(restore)).containsExactlyInAnyOrder("spec.verification", "spec.rename.pattern");
         assertThat(Unreadable.in(json.clone(restore))).isEqualTo(Unreadable.in(restore));
+    }
+
+    @Test
+    @DisplayName("a copy shares the spec, and its metadata can change without an effect on the cached resource")
+    void copy() {
+        Restore cached = TrimmedItemStore.trimmed(restore("{\"indices\":[\"a\"]}"));
+
+        Restore copy = json.clone(cached);
+        copy.addFinalizer("example.org/a");
+        copy.getMetadata().getAnnotations().put("a", "b");
+        Unreadable.mark(copy, List.of("spec.a"));
+
+        assertThat(copy.getSpec()).isSameAs(cached.getSpec());
+        assertThat(cached.getMetadata()).isEqualTo(restore("{}").getMetadata());
+    }
+
+    @Test
+    @DisplayName("no managed fields")
+    void managedFields() {
+        Pod pod = json.unmarshal("""
+                {"metadata":{"name":"p","managedFields":[{"manager":"kubelet"}]}}""", Pod.class);
+
+        assertThat(pod.getMetadata())
+                .isEqualTo(new ObjectMetaBuilder().withName("p").build());
     }
 
     @Test

@@ -276,11 +276,11 @@ public enum SpecRule {
     private static List<Problem> protectedPodField(ElasticCluster cluster, Observation seen) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
-            List<String> changes = ProtectedPodFields.changes(cluster, pool);
-            if (!changes.isEmpty() && !wasAccepted(pool, cluster, seen)) {
-                changes.forEach(change -> problems.add(new Problem(
-                        ConditionReason.InvalidPodTemplate,
-                        "spec.nodePools[" + pool.name() + "].podTemplate: " + change)));
+            if (!pool.podTemplate().isEmpty() && !wasAccepted(pool, cluster, seen)) {
+                ProtectedPodFields.changes(cluster, pool)
+                        .forEach(change -> problems.add(new Problem(
+                                ConditionReason.InvalidPodTemplate,
+                                "spec.nodePools[" + pool.name() + "].podTemplate: " + change)));
             }
         }
         return problems;
