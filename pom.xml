@@ -356,14 +356,14 @@
                 <include>dev/shardwright/e2e/**/*Test.java</include>
               </includes>
               <excludedGroups>${e2e.excludedGroups}</excludedGroups>
-              <!-- Five classes at a time, because half of their time is spent waiting. Those that disturb others are @Isolated. -->
+              <!-- Four classes at a time, because half of their time is spent waiting. Those that disturb others are @Isolated. -->
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.mode.classes.default = concurrent
                   junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 5
-                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 5
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
                   junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 </configurationParameters>
               </properties>

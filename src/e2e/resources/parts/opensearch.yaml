@@ -46,7 +46,8 @@ spec:
         - {name: SECURE_SETTINGS, value: /etc/opensearch/keys}
         ports: [{name: http, containerPort: 9200}]
         readinessProbe: {httpGet: {path: "/_cluster/health?local=true", port: http}, periodSeconds: 1}
-        resources: {requests: {cpu: 200m, memory: 768Mi}, limits: {memory: 1Gi}}
+        # Its start needs three times the CPU time of an Elasticsearch node of the tests.
+        resources: {requests: {cpu: 500m, memory: 768Mi}, limits: {memory: 1Gi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
         volumeMounts:
         - {name: data, mountPath: /usr/share/opensearch/data}

@@ -53,7 +53,6 @@ class A06SamplesTest {
         clusters.forEach(
                 c -> assertThat(c.elastic().nodes()).hasSameSizeAs(c.pods()).isNotEmpty());
         clusters.forEach(c -> c.space().close());
-        space.close();
     }
 
     static Stream<String> files() throws IOException {

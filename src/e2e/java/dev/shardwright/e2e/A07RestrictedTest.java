@@ -39,7 +39,6 @@ class A07RestrictedTest {
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(2));
 
         assertThat(stalled.getMessage()).contains("DisableMmap");
-        cluster.space().close();
     }
 
     private static void runs(Spaces spaces, String shape, int nodes) {
@@ -49,6 +48,5 @@ class A07RestrictedTest {
                 .awaitGreen();
 
         assertThat(cluster.elastic().nodes()).hasSize(nodes);
-        cluster.space().close();
     }
 }

@@ -41,7 +41,6 @@ class E07OverridesTest {
 
         space.apply(VARIABLES.formatted(""));
         cluster.awaitGreen();
-        space.close();
     }
 
     @Test
@@ -62,6 +61,5 @@ class E07OverridesTest {
 
         cluster.awaitGreen();
         assertThat(cluster.uuid()).isEqualTo(uuid);
-        space.close();
     }
 }

@@ -47,6 +47,5 @@ class F01PodTemplateTest {
                 .contains(IN_THE_IMAGE);
         assertThat(cluster.file("single-node-0", HOME + "/config/jvm.options.d/heap.options"))
                 .contains("-Xmx512m");
-        space.close();
     }
 }

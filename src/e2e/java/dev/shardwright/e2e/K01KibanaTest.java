@@ -40,6 +40,7 @@ class K01KibanaTest {
         space.apply(SINGLE.yaml() + "\n---\n" + kibana.manifest());
         first = kibana.await("Ready", "False", "WaitingForCluster");
         Console.say("  " + first.getMessage());
+        cluster.awaitGreen();
         kibana.awaitReady();
     }
 

@@ -2,13 +2,11 @@ package dev.shardwright.e2e.harness;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** A cluster that is not ours: one node of OpenSearch with repository-s3, over plain HTTP, without users. */
 public final class OpenSearch {
-    private static final Duration START = Duration.ofMinutes(4);
 
     private final Space space;
 
@@ -27,8 +25,9 @@ public final class OpenSearch {
                         "ENDPOINT", s3.endpoint(),
                         "ACCESS_KEY", s3.keys().access(),
                         "SECRET_KEY", s3.keys().secret())));
-        Waiting.until("OpenSearch", START, () -> cluster.pods().size() + " pods", () -> cluster.pods().stream()
-                .anyMatch(Readiness::isPodReady));
+        Waiting.until(
+                "OpenSearch", Cluster.FORMATION, () -> cluster.pods().size() + " pods", () -> cluster.pods().stream()
+                        .anyMatch(Readiness::isPodReady));
         return cluster;
     }
 

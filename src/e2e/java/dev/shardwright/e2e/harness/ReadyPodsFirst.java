@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.util.stream.Stream;
 
 /**
- * Gives each pod the CPU weight of one core when it becomes ready. Tests start up to 20 nodes at the same time on two cores.
+ * Gives each pod the CPU weight of half a core when it becomes ready. Tests start up to 20 nodes at the same time on two cores.
  * With equal weights, a node that serves another test gets a tenth of a core, and its requests time out. This has no
  * effect if the pods run on another host, or if the tests do not run as root.
  */
@@ -31,7 +31,7 @@ final class ReadyPodsFirst implements ResourceEventHandler<Pod> {
             cgroups(isV1 ? CGROUP_V1 : CGROUP_V1.getParentFile(), "pod" + Pods.uid(pod))
                     .map(cgroup -> new File(cgroup, isV1 ? "cpu.shares" : "cpu.weight"))
                     .filter(File::canWrite)
-                    .forEach(file -> write(file, isV1 ? "1024" : "39"));
+                    .forEach(file -> write(file, isV1 ? "512" : "20"));
         }
     }
 

@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.xml.sax.SAXException;
 
 /** An S3 server in a namespace, with one pair of keys. Its objects outlive its pod. */
 public final class S3Server {
-    private static final Duration START = Duration.ofMinutes(2);
     private static final String POD = "s3-0";
     private static final int PORT = 8080;
     private static final String KEY_ANNOTATION = "shardwright.dev/key";
@@ -55,14 +53,14 @@ public final class S3Server {
     /** Starts it again after {@link #stop}: with the same objects. */
     public void start() {
         apply(1);
-        Waiting.until("the S3 server", START, () -> "", () -> pod().filter(this::serves)
+        Waiting.until("the S3 server", Cluster.FORMATION, () -> "", () -> pod().filter(this::serves)
                 .isPresent());
     }
 
     /** Takes its pod away: requests find nobody there. */
     public void stop() {
         apply(0);
-        Waiting.until("the S3 server gone", START, () -> "", () -> pod().isEmpty());
+        Waiting.until("the S3 server gone", Cluster.FORMATION, () -> "", () -> pod().isEmpty());
     }
 
     /** Gives it other keys; from then on the old ones are refused. */
