@@ -36,7 +36,7 @@ class C07SpeedTest {
     private static final List<String> INDICES = List.of("logs-1", "logs-2", "logs-3", "orders", "people");
     private static final int EACH = 40_000;
     private static final int BYTES_EACH = 500;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 5;
     private static final double MOST_TIMES_SLOWER = 1.1;
 
     /** Made in the test as well as by hand: named so, and thrown away after each round. */
@@ -56,13 +56,14 @@ class C07SpeedTest {
                 fs: {location: %s/c7}
                 """.formatted(SharedFolder.PATH));
         Elastic api = space.apply(manifest).awaitGreen().elastic();
-        INDICES.forEach(index -> fill(api, index));
+        fill(api, INDICES.getFirst());
+        copy(api, INDICES.getFirst(), INDICES.subList(1, INDICES.size()));
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         resources.apply("Snapshot", "all", "repositoryRef: {name: backups}\n");
         resources.await(Snapshot.class, "all", "Succeeded", "True", "Completed", SOON);
         String taken = resources.get(Snapshot.class, "all").getStatus().snapshot();
 
-        byHand(api, taken); // the first one finds nothing in any cache
+        byUs(resources, "warm-up"); // the first one is slower, in Elasticsearch and in the operator
         clear(api);
         List<Double> byHand = new ArrayList<>();
         List<Double> byUs = new ArrayList<>();
@@ -133,6 +134,14 @@ class C07SpeedTest {
             random.nextBytes(bytes);
             return "{\"n\":" + i + ",\"text\":\"" + HexFormat.of().formatHex(bytes) + "\"}";
         });
+    }
+
+    /** This takes much less time than sending the documents again. A snapshot stores the files of each index. */
+    private static void copy(Elastic api, String source, List<String> targets) {
+        api.send("PUT", "/" + source + "/_block/write", null);
+        targets.forEach(target -> api.send("POST", "/" + source + "/_clone/" + target, """
+                {"settings": {"index.number_of_replicas": 0}}"""));
+        api.send("PUT", "/" + String.join(",", INDICES) + "/_settings", "{\"index.blocks.write\": null}");
     }
 
     private static double secondsSince(long start) {
