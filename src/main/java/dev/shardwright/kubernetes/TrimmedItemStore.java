@@ -37,6 +37,7 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
 
     /** The object without managed fields, and without reserved memory for fields that it does not have. */
     public static <R extends HasMetadata> R trimmed(R object) {
+        // ClientJson does not read managed fields. This also frees their empty list.
         object.getMetadata().setManagedFields(List.of());
         UnknownFields.share(object);
         return object;

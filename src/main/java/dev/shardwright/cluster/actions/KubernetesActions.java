@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,22 +69,26 @@ public final class KubernetesActions {
         return caches.own(kind, cluster, name).map(this::delete).orElse(List.of());
     }
 
-    /** The versions of the operator's own Secrets, by name. */
-    Map<String, String> secretVersions(ElasticCluster cluster) {
-        return caches.list(Secret.class, cluster).stream()
-                .filter(secret -> Ownership.isOurs(cluster, secret))
-                .collect(Collectors.toMap(secret -> secret.getMetadata().getName(), secret -> secret.getMetadata()
-                        .getResourceVersion()));
+    /** The versions of those of the desired Secrets that exist, by name. */
+    Map<String, String> secretVersions(ElasticCluster cluster, List<Secret> desired) {
+        Map<String, String> versions = new TreeMap<>();
+        desired.stream()
+                .flatMap(secret ->
+                        caches.own(Secret.class, cluster, secret.getMetadata().getName()).stream())
+                .map(Secret::getMetadata)
+                .forEach(stored -> versions.put(stored.getName(), stored.getResourceVersion()));
+        return versions;
     }
 
     /**
-     * If a Secret has changed since then, changes an annotation of the pods. Kubernetes then updates the mounted files at
+     * If a Secret has changed, changes an annotation of the pods. Kubernetes then updates the mounted files at
      * once, and otherwise within 90 s, so an error is no failure.
      *
      * @param before the earlier versions of the Secrets, by name
+     * @param after their versions now
      */
-    void refreshSecrets(ElasticCluster cluster, List<Pod> pods, Map<String, String> before) {
-        Map<String, String> changed = new TreeMap<>(secretVersions(cluster));
+    void refreshSecrets(List<Pod> pods, Map<String, String> before, Map<String, String> after) {
+        Map<String, String> changed = new TreeMap<>(after);
         changed.entrySet().removeAll(before.entrySet());
         if (!changed.isEmpty()) {
             String versions = String.join(",", changed.values());

@@ -48,9 +48,9 @@ public final class PlanExecutor {
 
     /** Does the steps for one reconcile. Returns the steps that failed. */
     public List<ApplyFailure> act(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
-        Map<String, String> secrets = actions.secretVersions(cluster);
+        Map<String, String> before = actions.secretVersions(cluster, credentials.secrets());
         List<ApplyFailure> failures = steps(cluster, seen, plan, credentials);
-        actions.refreshSecrets(cluster, seen.pods(), secrets);
+        actions.refreshSecrets(seen.pods(), before, actions.secretVersions(cluster, credentials.secrets()));
         return failures;
     }
 

@@ -11,8 +11,10 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Writes the quantities of each pool in one notation. The revision of a pool is a digest of texts, so without this,
@@ -29,13 +31,19 @@ public final class QuantityNotation {
      */
     public static ElasticCluster normalize(ElasticCluster asked, Observation seen) {
         return asked.withSpec(asked.getSpec()
-                .withPools(pool -> !hasQuantities(pool) || isKnown(asked, pool, seen) ? pool : normalized(pool)));
+                .withPools(pool -> isNormalized(pool) || isKnown(asked, pool, seen) ? pool : normalized(pool)));
     }
 
-    private static boolean hasQuantities(NodePool pool) {
-        return pool.resources() != null
-                || pool.heap() != null
-                || !pool.podTemplate().isEmpty();
+    /** Compares texts, because 1024Mi and 1Gi are equal as quantities. */
+    private static boolean isNormalized(NodePool pool) {
+        Stream<String> amounts = Stream.ofNullable(pool.resources())
+                .flatMap(resources -> Stream.of(resources.getLimits(), resources.getRequests()))
+                .filter(Objects::nonNull)
+                .flatMap(byName -> byName.values().stream())
+                .map(String::valueOf);
+        return Stream.concat(amounts, Stream.ofNullable(pool.heap()))
+                        .allMatch(text -> text.equals(Quantities.normalized(text)))
+                && pool.podTemplate().equals(normalized(pool.podTemplate()));
     }
 
     /** Whether there is a revision for exactly these texts. */

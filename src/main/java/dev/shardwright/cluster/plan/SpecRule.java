@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -58,10 +59,11 @@ public enum SpecRule {
     InvalidHeap(SpecRule::invalidHeap),
     /** The limits and targets of autoscaling must be consistent, and the pool must be one that can be scaled. */
     InvalidAutoscaling((cluster, seen) -> AutoscalingBounds.check(cluster)),
-    /** A podTemplate must have the structure of a pod template. A dry run checks whether Kubernetes accepts it. */
-    MalformedPodTemplate(SpecRule::malformedPodTemplate),
-    /** A podTemplate must not change fields that the operator needs. */
-    ProtectedPodField(SpecRule::protectedPodField),
+    /**
+     * A podTemplate must have the structure of a pod template, and must not change fields that the operator needs. A dry
+     * run checks whether Kubernetes accepts it.
+     */
+    InvalidPodTemplate(SpecRule::invalidPodTemplate),
     /** The Secrets of all users and roles must exist and have the required keys. */
     SecretMissing(SpecRule::secretMissing);
 
@@ -250,20 +252,6 @@ public enum SpecRule {
         return problems;
     }
 
-    private static List<Problem> malformedPodTemplate(ElasticCluster cluster, Observation seen) {
-        List<Problem> problems = new ArrayList<>();
-        for (NodePool pool : cluster.getSpec().nodePools()) {
-            if (pool.podTemplate().isEmpty() || isFrozen(pool, cluster, seen)) {
-                continue;
-            }
-            TemplateOverlay.problem(pool.podTemplate())
-                    .ifPresent(problem -> problems.add(new Problem(
-                            ConditionReason.InvalidPodTemplate,
-                            "spec.nodePools[" + pool.name() + "].podTemplate: " + problem)));
-        }
-        return problems;
-    }
-
     /**
      * Earlier operator versions accepted more fields. If a cluster has formed with them, it is not changed until the
      * pool changes, because that restarts its nodes anyway.
@@ -273,15 +261,18 @@ public enum SpecRule {
         return formed && isFrozen(pool, cluster, seen);
     }
 
-    private static List<Problem> protectedPodField(ElasticCluster cluster, Observation seen) {
+    private static List<Problem> invalidPodTemplate(ElasticCluster cluster, Observation seen) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
-            if (!pool.podTemplate().isEmpty() && !wasAccepted(pool, cluster, seen)) {
-                ProtectedPodFields.changes(cluster, pool)
-                        .forEach(change -> problems.add(new Problem(
-                                ConditionReason.InvalidPodTemplate,
-                                "spec.nodePools[" + pool.name() + "].podTemplate: " + change)));
+            if (pool.podTemplate().isEmpty() || wasAccepted(pool, cluster, seen)) {
+                continue;
             }
+            Consumer<String> report = problem -> problems.add(new Problem(
+                    ConditionReason.InvalidPodTemplate, "spec.nodePools[" + pool.name() + "].podTemplate: " + problem));
+            if (!isFrozen(pool, cluster, seen)) {
+                TemplateOverlay.problem(pool.podTemplate()).ifPresent(report);
+            }
+            ProtectedPodFields.changes(cluster, pool).forEach(report);
         }
         return problems;
     }
