@@ -142,6 +142,12 @@ final class Fleet {
         return first.getItems().size() + (rest == null ? 0 : rest);
     }
 
+    /** Waits until each cluster reports that its pods cannot be scheduled. */
+    void awaitStalled() {
+        int all = manifests.size();
+        Waiting.until("all clusters stalled", PATIENCE, () -> stalled() + " of " + all, () -> stalled() == all);
+    }
+
     /** How many clusters say of their latest spec that they are stalled. */
     long stalled() {
         return client().resources(ElasticCluster.class).inNamespace(space.name()).list().getItems().stream()

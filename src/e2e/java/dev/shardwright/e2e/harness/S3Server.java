@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class S3Server {
     /** Takes its pod away: requests find nobody there. */
     public void stop() {
         apply(0);
-        Waiting.until("the S3 server gone", Cluster.FORMATION, () -> "", () -> pod().isEmpty());
+        Waiting.until("the S3 server to stop", Duration.ofMinutes(2), () -> "", () -> pod().isEmpty());
     }
 
     /** Gives it other keys; from then on the old ones are refused. */

@@ -164,7 +164,10 @@ public final class Space implements AutoCloseable {
             return;
         }
         // A Migration that blocks writes keeps its finalizer until its source accepts them again.
-        client.resources(Migration.class).inNamespace(name).list().getItems().forEach(this::forceDeletion);
+        client.resources(Migration.class).inNamespace(name).list().getItems().stream()
+                .filter(m ->
+                        m.getStatus() != null && !m.getStatus().blockedIndices().isEmpty())
+                .forEach(this::forceDeletion);
         // Pods first: a namespace that is deleted over running pods is looked at again only after half of their grace
         // period. Nobody needs their data any more, so they get no time to stop.
         client.resources(Kibana.class).inNamespace(name).delete();
