@@ -23,7 +23,7 @@ final class Bench {
         List<Section> sections = (names.length == 0 ? ORDER.stream() : Stream.of(names))
                 .map(Bench::section)
                 .toList();
-        Path file = Path.of(System.getProperty("bench.file", Published.FIGURES.toString()));
+        Path file = Path.of(System.getProperty("bench.file", PublishedFiles.FIGURES.toString()));
         List<String> failed = new ArrayList<>();
         for (Section section : sections) {
             Console.say("\n== %s: %s".formatted(section.name(), section.title()));
@@ -45,8 +45,8 @@ final class Bench {
     private static void store(Report.Part part, Path file) {
         Report report = Report.read(file).with(part, ORDER);
         report.write(file);
-        if (file.equals(Published.FIGURES)) {
-            Published.write(report);
+        if (file.equals(PublishedFiles.FIGURES)) {
+            PublishedFiles.write(report);
         }
     }
 

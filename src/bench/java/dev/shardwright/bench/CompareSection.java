@@ -2,7 +2,7 @@ package dev.shardwright.bench;
 
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Figures;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class CompareSection implements Section {
     private final List<Line> lines = new ArrayList<>();
 
     /** One of the two operators. */
-    private record Version(int number, Path checkout, Space space) {
+    private record Version(int number, Path checkout, TestNamespace namespace) {
         HostOperator start(String... moreOptions) {
             List<String> options = new ArrayList<>(List.of("@" + checkout.resolve("src/main/docker/jvm.options")));
             options.add("-XX:MaxRAM=512m"); // the limit of its container
@@ -35,7 +35,7 @@ final class CompareSection implements Section {
                     checkout,
                     number,
                     options,
-                    Map.of("POD_NAMESPACE", space.name(), "QUARKUS_OPERATOR_SDK_NAMESPACES", space.name()));
+                    Map.of("POD_NAMESPACE", namespace.name(), "QUARKUS_OPERATOR_SDK_NAMESPACES", namespace.name()));
         }
     }
 
@@ -72,8 +72,8 @@ final class CompareSection implements Section {
 
     /** Runs a measurement for both versions at the same time, and adds a line for each of its results. */
     private void compare(Installation installation, String name, Function<Version, List<Result>> measurement) {
-        Version ours = new Version(0, Path.of(""), installation.space(name));
-        Version other = new Version(1, other(), installation.space(name));
+        Version ours = new Version(0, Path.of(""), installation.namespace(name));
+        Version other = new Version(1, other(), installation.namespace(name));
         try (var thread = Executors.newSingleThreadExecutor()) {
             var running = CompletableFuture.supplyAsync(() -> measurement.apply(other), thread);
             List<Result> results = measurement.apply(ours);
@@ -91,8 +91,8 @@ final class CompareSection implements Section {
         while (true) {
             try (HostOperator operator = version.start().awaitReady()) {
                 cpu.add(operator.process().cpu());
-                if (cpu.size() == Size.STARTS.number()) {
-                    Pause.of("without clusters", Size.REST.seconds());
+                if (cpu.size() == BenchSetting.STARTS.number()) {
+                    Pause.of("without clusters", BenchSetting.REST.seconds());
                     return List.of(
                             new Result("start: CPU until ready, s", Figures.median(cpu)),
                             new Result(
@@ -104,19 +104,19 @@ final class CompareSection implements Section {
     }
 
     private static List<Result> reconciles(Version version) {
-        Path recording = Path.of("target", "reconciles-" + version.space().name());
+        Path recording = Path.of("target", "reconciles-" + version.namespace().name());
         try (HostOperator operator =
                         version.start(ReconcileRecording.options(recording)).awaitReady();
-                SimulatedClusters clusters = new SimulatedClusters(version.space(), version.number() * SIMULATED);
+                SimulatedClusters clusters = new SimulatedClusters(version.namespace(), version.number() * SIMULATED);
                 ReconcileRecording reconciles = ReconcileRecording.in(recording)) {
             clusters.grow(SIMULATED);
-            try (Touches touches = Touches.regular(clusters, CHANGES_A_SECOND)) {
-                Pause.of("warm-up of the JIT compiler", Size.ROUND.seconds());
-                int changesBefore = touches.made();
+            try (PodChanges changes = PodChanges.regular(clusters, CHANGES_A_SECOND)) {
+                Pause.of("warm-up of the JIT compiler", BenchSetting.ROUND.seconds());
+                int changesBefore = changes.made();
                 double cpuBefore = operator.process().cpu();
                 Instant from = Instant.now();
-                Pause.of("reconciles", Size.ROUND.seconds().multipliedBy(2));
-                double cpu = (operator.process().cpu() - cpuBefore) * 1000 / (touches.made() - changesBefore);
+                Pause.of("reconciles", BenchSetting.ROUND.seconds().multipliedBy(2));
+                double cpu = (operator.process().cpu() - cpuBefore) * 1000 / (changes.made() - changesBefore);
                 List<Double> times = reconciles.between(from, Instant.now(), cluster -> true);
                 return List.of(
                         new Result("10 clusters: a reconcile, median, ms", Percentile.of(times, 0.5)),
@@ -129,15 +129,15 @@ final class CompareSection implements Section {
     private static List<Result> creations(Version version, AuditLog audit) {
         try (HostOperator operator = version.start().awaitReady()) {
             OperatorProcess process = operator.process();
-            Fleet fleet = Fleet.unschedulable(version.space(), CREATED);
+            Fleet fleet = Fleet.unschedulable(version.namespace(), CREATED);
             double before = process.cpu();
             Instant began = fleet.apply().began();
             double forStatefulSets = process.cpu() - before;
             fleet.awaitStalled();
-            Pause.of("idle", Size.REST.seconds());
+            Pause.of("idle", BenchSetting.REST.seconds());
             // The benchmark has the same user, and writes each resource once.
             double writes = audit.of("admin", began, Instant.now())
-                            .in(version.space().name())
+                            .in(version.namespace().name())
                             .writes()
                             .size()
                     - CREATED;

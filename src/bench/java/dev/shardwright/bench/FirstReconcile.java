@@ -2,7 +2,7 @@ package dev.shardwright.bench;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Instant;
@@ -13,18 +13,19 @@ import java.util.concurrent.TimeUnit;
 final class FirstReconcile implements ResourceEventHandler<ElasticCluster>, AutoCloseable {
     private static final long MINUTES = 2;
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final String name;
     private final CompletableFuture<Instant> first = new CompletableFuture<>();
     private final SharedIndexInformer<ElasticCluster> watch;
 
-    FirstReconcile(Space space, String name) {
-        this.space = space;
+    FirstReconcile(TestNamespace namespace, String name) {
+        this.namespace = namespace;
         this.name = name;
-        space.apply(ClusterManifest.load("single").named(name).put("/secureSettings", "[{secretName: absent}]"));
-        this.watch = space.client()
+        namespace.apply(ClusterManifest.load("single").named(name).put("/secureSettings", "[{secretName: absent}]"));
+        this.watch = namespace
+                .client()
                 .resources(ElasticCluster.class)
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(name)
                 .inform(this);
     }
@@ -58,6 +59,6 @@ final class FirstReconcile implements ResourceEventHandler<ElasticCluster>, Auto
     @Override
     public void close() {
         watch.close();
-        space.cluster(name).resource().delete();
+        namespace.cluster(name).resource().delete();
     }
 }

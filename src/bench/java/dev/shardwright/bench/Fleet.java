@@ -3,7 +3,7 @@ package dev.shardwright.bench;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.PodList;
@@ -36,28 +36,28 @@ final class Fleet {
     /** As many requests under way as a person's tool would have, not to be what one waits for. */
     private static final int CONNECTIONS = 4;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final List<ClusterManifest> manifests;
 
-    private Fleet(Space space, List<ClusterManifest> manifests) {
-        this.space = space;
+    private Fleet(TestNamespace namespace, List<ClusterManifest> manifests) {
+        this.namespace = namespace;
         this.manifests = manifests;
     }
 
     /** Clusters whose pods no node can take, not yet applied. */
-    static Fleet unschedulable(Space space, int clusters) {
+    static Fleet unschedulable(TestNamespace namespace, int clusters) {
         return new Fleet(
-                space,
+                namespace,
                 IntStream.range(0, clusters).mapToObj(i -> SHAPE.named("c" + i)).toList());
     }
 
     /** The same without a scheduler, so that nobody else says what becomes of the pods. Not yet applied. */
-    static Fleet unscheduled(Space space, int clusters) {
-        Fleet fleet = unschedulable(space, clusters);
+    static Fleet unscheduled(TestNamespace namespace, int clusters) {
+        Fleet fleet = unschedulable(namespace, clusters);
         return new Fleet(
-                space,
+                namespace,
                 fleet.manifests.stream()
                         .map(m -> m.putInPool("master", "podTemplate", NO_SCHEDULER)
                                 .putInPool("data", "podTemplate", NO_SCHEDULER))
@@ -78,7 +78,7 @@ final class Fleet {
         int wanted = manifests.size() * SETS_A_CLUSTER;
         try (SharedIndexInformer<StatefulSet> watch = client().apps()
                 .statefulSets()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .inform(new FirstSight(name -> {
                     if (seen.add(name)) {
                         last.set(Instant.now());
@@ -88,7 +88,7 @@ final class Fleet {
             applyAll();
             Waiting.until(
                     "all StatefulSets",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> seen.size() + " of " + wanted,
                     () -> watch.isRunning() && seen.size() >= wanted);
             return new Made(began, last.get());
@@ -115,7 +115,7 @@ final class Fleet {
     private void applyAll() {
         try (ExecutorService workers = Executors.newFixedThreadPool(CONNECTIONS)) {
             List<Future<?>> applied = new ArrayList<>();
-            manifests.forEach(manifest -> applied.add(workers.submit(() -> space.apply(manifest))));
+            manifests.forEach(manifest -> applied.add(workers.submit(() -> namespace.apply(manifest))));
             for (Future<?> one : applied) {
                 one.get();
             }
@@ -130,13 +130,13 @@ final class Fleet {
     /** Waits until all pods exist. */
     void awaitPods() {
         long wanted = (long) manifests.size() * PODS_A_CLUSTER;
-        Waiting.until("all pods", PATIENCE, () -> pods() + " of " + wanted, () -> pods() >= wanted);
+        Waiting.until("all pods", TIMEOUT, () -> pods() + " of " + wanted, () -> pods() >= wanted);
     }
 
     private long pods() {
         // The API server counts those that it did not list.
         PodList first = client().pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .list(new ListOptionsBuilder().withLimit(1L).build());
         Long rest = first.getMetadata().getRemainingItemCount();
         return first.getItems().size() + (rest == null ? 0 : rest);
@@ -145,12 +145,12 @@ final class Fleet {
     /** Waits until each cluster reports that its pods cannot be scheduled. */
     void awaitStalled() {
         int all = manifests.size();
-        Waiting.until("all clusters stalled", PATIENCE, () -> stalled() + " of " + all, () -> stalled() == all);
+        Waiting.until("all clusters stalled", TIMEOUT, () -> stalled() + " of " + all, () -> stalled() == all);
     }
 
     /** How many clusters say of their latest spec that they are stalled. */
     long stalled() {
-        return client().resources(ElasticCluster.class).inNamespace(space.name()).list().getItems().stream()
+        return client().resources(ElasticCluster.class).inNamespace(namespace.name()).list().getItems().stream()
                 .filter(Fleet::isStalled)
                 .count();
     }
@@ -164,8 +164,8 @@ final class Fleet {
                                 c.getType().equals("Stalled") && c.getStatus().equals("True"));
     }
 
-    Space space() {
-        return space;
+    TestNamespace namespace() {
+        return namespace;
     }
 
     List<ClusterManifest> manifests() {
@@ -173,6 +173,6 @@ final class Fleet {
     }
 
     private KubernetesClient client() {
-        return space.client();
+        return namespace.client();
     }
 }

@@ -26,12 +26,12 @@ final class HangingRounds {
      * slowest hundredth of one round are five.
      */
     List<Line> measure() {
-        for (int round = 0; round < Size.ROUNDS.number(); round++) {
+        for (int round = 0; round < BenchSetting.ROUNDS.number(); round++) {
             for (Mode mode : Mode.values()) {
                 clusters.last(mode);
-                try (Touches touches = Touches.regular(clusters, TOUCHES_A_SECOND)) {
+                try (PodChanges changes = PodChanges.regular(clusters, TOUCHES_A_SECOND)) {
                     List<Double> found = PassesSection.window(reconciles, name -> !name.equals(clusters.lastName()));
-                    Console.say("  %s: %d touches".formatted(mode, touches.made()));
+                    Console.say("  %s: %d touches".formatted(mode, changes.made()));
                     rounds.computeIfAbsent(mode, m -> new ArrayList<>()).add(found);
                 }
             }

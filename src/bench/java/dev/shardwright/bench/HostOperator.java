@@ -49,7 +49,7 @@ final class HostOperator implements AutoCloseable {
     }
 
     HostOperator awaitReady() {
-        return Moment.when("ready", () -> endpoint().ready() ? Optional.of(this) : Optional.empty());
+        return FastWaiting.when("ready", () -> endpoint().ready() ? Optional.of(this) : Optional.empty());
     }
 
     OperatorProcess process() {

@@ -4,9 +4,9 @@ import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
-import dev.shardwright.e2e.harness.World;
+import dev.shardwright.e2e.harness.TestEnvironment;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import java.util.List;
 
 /** A Kubernetes with the operator, deployed as users deploy it. */
 final class Installation implements AutoCloseable {
-    private final World world = new World();
-    private final Spaces spaces = world.spaces();
+    private final TestEnvironment environment = new TestEnvironment();
+    private final TestNamespaces namespaces = environment.namespaces();
 
     private Installation() {}
 
@@ -35,20 +35,20 @@ final class Installation implements AutoCloseable {
     }
 
     KubernetesClient client() {
-        return world.client();
+        return environment.client();
     }
 
     Operator operator() {
-        return world.operator();
+        return environment.operator();
     }
 
     AuditLog audit() {
-        return world.audit();
+        return environment.audit();
     }
 
     /** A namespace, whose name begins so. */
-    Space space(String prefix) {
-        return spaces.open(prefix);
+    TestNamespace namespace(String prefix) {
+        return namespaces.open(prefix);
     }
 
     Pod operatorPod() {
@@ -88,10 +88,10 @@ final class Installation implements AutoCloseable {
     public void close() {
         if (System.getenv("BENCH_KEEP") != null) {
             Console.say("  removing what was made");
-            spaces.close();
-            world.close();
+            namespaces.close();
+            environment.close();
         } else {
-            world.client().close();
+            environment.client().close();
         }
     }
 }

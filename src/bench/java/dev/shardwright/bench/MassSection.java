@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Many clusters whose pods no node can take: what it takes to make them, and to leave them alone. */
 final class MassSection implements Section {
     private static final String PREFIX = "mass-";
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     private final int clusters;
     private final Targets targets;
@@ -44,12 +44,12 @@ final class MassSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh()) {
-            Fleet fleet = Fleet.unschedulable(installation.space("mass"), clusters);
+            Fleet fleet = Fleet.unschedulable(installation.namespace("mass"), clusters);
             formation(installation, fleet);
             idle(installation);
-            if (clusters >= Size.LARGE.number()) {
+            if (clusters >= BenchSetting.LARGE.number()) {
                 lines.addAll(Restart.measure(installation, clusters));
-                lines.addAll(Edits.measure(installation, fleet));
+                lines.addAll(RandomEdits.measure(installation, fleet));
             }
             return List.copyOf(lines);
         }
@@ -68,14 +68,15 @@ final class MassSection implements Section {
         Requests untilSettled = installation.requests(made.began(), Instant.now());
         double writes = (double) untilSets.writes().size() / clusters;
         lines.add(targets.secondsLine(made.seconds()));
-        lines.add(targets.writesLine(writes).detail("requests a cluster: " + Requested.byVerb(untilSets, clusters)));
+        lines.add(
+                targets.writesLine(writes).detail("requests a cluster: " + RequestSummary.byVerb(untilSets, clusters)));
         lines.add(targets.cpuLine(cpuSets));
         lines.add(Line.of(
                         "writes-settled",
                         "writes a cluster until nothing is left to do",
                         (double) untilSettled.writes().size() / clusters,
                         "")
-                .detail("requests a cluster: " + Requested.byVerb(untilSettled, clusters)));
+                .detail("requests a cluster: " + RequestSummary.byVerb(untilSettled, clusters)));
         lines.add(Line.of(
                 "reads-settled",
                 "reads a cluster until then",
@@ -95,8 +96,8 @@ final class MassSection implements Section {
     /** Each cluster is told, after a while, that no node takes its pods; nothing more happens then. */
     private Instant settled(Installation installation, Fleet fleet) {
         AtomicReference<Instant> last = new AtomicReference<>();
-        Waiting.until("all clusters settled", PATIENCE, () -> fleet.stalled() + " of " + clusters, () -> {
-            last.set(Quiet.await(installation));
+        Waiting.until("all clusters settled", TIMEOUT, () -> fleet.stalled() + " of " + clusters, () -> {
+            last.set(NoMoreWrites.await(installation));
             return fleet.stalled() >= clusters;
         });
         return last.get();
@@ -106,7 +107,7 @@ final class MassSection implements Section {
         OperatorProcess process = installation.process();
         double before = process.cpu();
         Instant from = Instant.now();
-        Pause.of("idle", Size.IDLE.seconds());
+        Pause.of("idle", BenchSetting.IDLE.seconds());
         Instant to = Instant.now();
         double minutes = Duration.between(from, to).toMillis() / 60_000.0;
         lines.add(targets.idleLine((process.cpu() - before) / minutes));

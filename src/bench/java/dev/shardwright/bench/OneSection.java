@@ -8,7 +8,7 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Requests;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class OneSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh()) {
-            int pairs = Size.PAIRS.number();
+            int pairs = BenchSetting.PAIRS.number();
             for (int pair = 0; pair < pairs; pair++) {
                 // Which is first alternates, as the second finds warmer caches; the last of all is ours, and stays.
                 if ((pairs - pair) % 2 == 1) {
@@ -73,24 +73,26 @@ final class OneSection implements Section {
     }
 
     private void byHand(Installation installation) {
-        try (Space space = installation.space("hand")) {
+        try (TestNamespace namespace = installation.namespace("hand")) {
             Baseline baseline = Baseline.of(spec());
             Instant began = Instant.now();
-            baseline.apply(space).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
+            baseline.apply(namespace).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
             byHand.add(since(began));
             Console.say("  by hand: green after %.1f s".formatted(byHand.getLast()));
         }
     }
 
     private void ours(Installation installation, boolean last) {
-        try (Space space = installation.space("one")) {
+        try (TestNamespace namespace = installation.namespace("one")) {
             Instant began = Instant.now();
-            Cluster cluster = space.apply(SAMPLE);
+            Cluster cluster = namespace.apply(SAMPLE);
             cluster.elastic().awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
             ours.add(since(began));
             cluster.awaitGreen();
-            Requests made =
-                    installation.requests(began, Instant.now()).in(space.name()).writes();
+            Requests made = installation
+                    .requests(began, Instant.now())
+                    .in(namespace.name())
+                    .writes();
             writes.add((double) made.size());
             Console.say("  by the operator: green after %.1f s, %s".formatted(ours.getLast(), made));
             if (last) {
@@ -100,9 +102,9 @@ final class OneSection implements Section {
     }
 
     private void idle(Installation installation) {
-        Quiet.await(installation);
+        NoMoreWrites.await(installation);
         OperatorProcess process = installation.process();
-        Duration time = Size.GREEN_IDLE.seconds();
+        Duration time = BenchSetting.GREEN_IDLE.seconds();
         double before = process.cpu();
         Instant from = Instant.now();
         Pause.of("green and idle", time);

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 /** The operator's own HTTP port: health and metrics. */
 record OperatorEndpoint(String host, int port) {
     private static final int PORT = 8080;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
     private static final Pattern RECONCILES = Pattern.compile(
             "^operator_sdk_reconciliations_success_total\\{.*kind=\"ElasticCluster\".*} (\\S+)$", Pattern.MULTILINE);
@@ -52,7 +52,7 @@ record OperatorEndpoint(String host, int port) {
     /** Empty unless it answers, and well. */
     private Optional<String> get(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         try {
             HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());

@@ -2,7 +2,7 @@ package dev.shardwright.bench;
 
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Figures;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +29,12 @@ final class PassesSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh();
-                Space space = installation.space("reconciles");
-                SimulatedClusters clusters = new SimulatedClusters(space);
+                TestNamespace namespace = installation.namespace("reconciles");
+                SimulatedClusters clusters = new SimulatedClusters(namespace);
                 ReconcileRecording reconciles = ReconcileRecording.of(installation)) {
-            for (int size : List.of(1, HANGING_AMONG, Size.SIMULATED.number())) {
+            for (int size : List.of(1, HANGING_AMONG, BenchSetting.SIMULATED.number())) {
                 clusters.grow(size);
-                Quiet.await(installation);
+                NoMoreWrites.await(installation);
                 measure(installation, clusters, reconciles);
                 if (size == HANGING_AMONG) {
                     lines.addAll(new HangingRounds(clusters, reconciles).measure());
@@ -49,19 +49,19 @@ final class PassesSection implements Section {
         String id = "-" + clusters.size();
         List<Double> calm;
         int threads;
-        try (Touches touches = Touches.regular(clusters, TOUCHES_A_SECOND)) {
+        try (PodChanges changes = PodChanges.regular(clusters, TOUCHES_A_SECOND)) {
             calm = window(reconciles, cluster -> true);
-            Console.say("  touches: " + touches.made());
+            Console.say("  touches: " + changes.made());
             threads = installation.process().threads();
         }
         lines.add(Line.of("p50" + id, of + "a reconcile, median", Percentile.of(calm, 0.5), "ms"));
         lines.add(Line.of("p99" + id, of + "a reconcile, 99th percentile", Percentile.of(calm, 0.99), "ms")
                 .detail(calm.size() + " reconciles"));
         lines.add(Line.of("threads" + id, of + "threads of the operator", threads, ""));
-        try (Touches touches = Touches.asFastAsPossible(clusters)) {
+        try (PodChanges changes = PodChanges.asFastAsPossible(clusters)) {
             List<Double> flood = window(reconciles, cluster -> true);
-            Console.say("  touches: " + touches.made());
-            double aSecond = (double) flood.size() / Size.ROUND.number();
+            Console.say("  touches: " + changes.made());
+            double aSecond = (double) flood.size() / BenchSetting.ROUND.number();
             lines.add(Line.of("rate" + id, of + "reconciles a second, on two cores with the API server", aSecond, ""));
         }
     }
@@ -69,7 +69,7 @@ final class PassesSection implements Section {
     /** The reconciles of the time that begins now, in milliseconds. */
     static List<Double> window(ReconcileRecording reconciles, Predicate<String> wanted) {
         Instant from = Instant.now();
-        Pause.of("reconciles", Size.ROUND.seconds());
+        Pause.of("reconciles", BenchSetting.ROUND.seconds());
         List<Double> found = reconciles.between(from, Instant.now(), wanted);
         Console.say("  %d reconciles, median %.2f ms, p99 %.2f ms"
                 .formatted(found.size(), Figures.median(found), Percentile.of(found, 0.99)));

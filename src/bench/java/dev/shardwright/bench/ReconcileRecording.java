@@ -22,7 +22,7 @@ final class ReconcileRecording implements AutoCloseable {
     private static final String REPOSITORY = "/tmp/reconciles";
 
     /** What is recorded is written once a second. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Queue<Reconcile> reconciles = new ConcurrentLinkedQueue<>();
     private final EventStream stream;
@@ -77,7 +77,7 @@ final class ReconcileRecording implements AutoCloseable {
 
     /** How long the reconciles of the wanted clusters took that ended in that time, in milliseconds; at least one. */
     List<Double> between(Instant from, Instant to, Predicate<String> wanted) {
-        Waiting.until("what was recorded by then", PATIENCE, () -> "", () -> reconciles.stream()
+        Waiting.until("what was recorded by then", TIMEOUT, () -> "", () -> reconciles.stream()
                 .anyMatch(reconcile -> reconcile.ended().isAfter(to)));
         return reconciles.stream()
                 .filter(reconcile -> wanted.test(reconcile.cluster()))

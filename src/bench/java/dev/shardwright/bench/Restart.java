@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The operator's pod is deleted over many clusters that have nothing to do: how long the next one takes to know them. */
 final class Restart {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int SECONDS = 60;
 
     private Restart() {}
@@ -25,7 +25,7 @@ final class Restart {
                 .withName(old.getMetadata().getName())
                 .delete();
         long[] seen = {0};
-        Waiting.until("every cluster seen again", PATIENCE, () -> seen[0] + " of " + clusters, () -> {
+        Waiting.until("every cluster seen again", TIMEOUT, () -> seen[0] + " of " + clusters, () -> {
             Pod now = installation.operatorPod();
             boolean another =
                     !now.getMetadata().getUid().equals(old.getMetadata().getUid());
@@ -33,9 +33,9 @@ final class Restart {
             return seen[0] >= clusters;
         });
         Instant again = Instant.now();
-        Quiet.await(installation);
+        NoMoreWrites.await(installation);
         Requests made = installation.requests(began, Instant.now());
-        Requests children = Requested.toChildren(made);
+        Requests children = RequestSummary.toChildren(made);
         int others = made.writes().size() - children.size();
         return List.of(
                 Line.of(

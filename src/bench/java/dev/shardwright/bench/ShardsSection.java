@@ -8,7 +8,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -39,15 +39,15 @@ final class ShardsSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh();
-                Space space = installation.space("shards");
-                SimulatedClusters clusters = new SimulatedClusters(space)) {
+                TestNamespace namespace = installation.namespace("shards");
+                SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             OperatorProcess operator = installation.process();
-            ClusterManifest first = Fleet.unscheduled(space, 1)
+            ClusterManifest first = Fleet.unscheduled(namespace, 1)
                     .manifests()
                     .getFirst()
                     .put("/config", "{path.repo: [/snapshots]}")
                     .putInPool("data", "replicas", "" + DATA_NODES);
-            cluster = space.apply(first);
+            cluster = namespace.apply(first);
             Waiting.until(
                     "all pods", TIMEOUT, cluster::progress, () -> cluster.pods().size() == NODES);
             elasticsearch = clusters.add(LargeCluster::new);
@@ -66,7 +66,7 @@ final class ShardsSection implements Section {
                     .hasSize(NODES - 1)
                     .doesNotContainAnyElementsOf(elasticsearch.drained());
 
-            snapshot(operator, new Resources(space));
+            snapshot(operator, new Resources(namespace));
             lines.add(Line.of("memory-peak", "resident memory, peak", operator.memoryPeak(), "MB"));
             return List.copyOf(lines);
         }
@@ -87,14 +87,14 @@ final class ShardsSection implements Section {
 
     /** Applies the spec, and starts new pods until the cluster has it. */
     private void change(ClusterManifest manifest) {
-        cluster.space().apply(manifest);
+        cluster.namespace().apply(manifest);
         Waiting.until("the change", TIMEOUT, cluster::progress, () -> {
             List<Pod> pods = cluster.pods();
             elasticsearch.running(pods);
             pods.stream()
                     .filter(pod -> pod.getStatus().getPodIP() == null)
-                    .forEach(pod ->
-                            SimulatedKubelet.runsAgain(cluster.space().client(), pod, SimulatedClusters.address(0)));
+                    .forEach(pod -> SimulatedKubelet.runsAgain(
+                            cluster.namespace().client(), pod, SimulatedClusters.address(0)));
             return cluster.isSettled();
         });
     }
@@ -103,7 +103,7 @@ final class ShardsSection implements Section {
         double cpu = operator.cpu();
         Instant began = Instant.now();
         task.run();
-        lines.add(Line.of(id, what, Moment.seconds(began, Instant.now()), "s"));
+        lines.add(Line.of(id, what, FastWaiting.seconds(began, Instant.now()), "s"));
         lines.add(Line.of(id + "-cpu", "CPU for it", operator.cpu() - cpu, "s"));
     }
 }

@@ -3,7 +3,7 @@ package dev.shardwright.bench;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.bench.SimulatedElasticsearch.Mode;
 import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -20,20 +20,20 @@ import java.util.function.BiFunction;
 final class SimulatedClusters implements AutoCloseable {
     private static final String RANGE = System.getenv("SIMULATED_NODES");
     private static final String ADDRESS = "198.18.0.";
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final List<SimulatedElasticsearch> servers = new ArrayList<>();
 
     private final int firstAddress;
 
-    SimulatedClusters(Space space) {
-        this(space, 0);
+    SimulatedClusters(TestNamespace namespace) {
+        this(namespace, 0);
     }
 
     /** @param firstAddress the number of addresses that other simulated clusters use */
-    SimulatedClusters(Space space, int firstAddress) {
-        this.space = space;
+    SimulatedClusters(TestNamespace namespace, int firstAddress) {
+        this.namespace = namespace;
         this.firstAddress = firstAddress;
         Installation.run("ip", "address", "replace", RANGE, "dev", "lo");
     }
@@ -42,13 +42,13 @@ final class SimulatedClusters implements AutoCloseable {
         return servers.size();
     }
 
-    Space space() {
-        return space;
+    TestNamespace namespace() {
+        return namespace;
     }
 
     /** The names of their pods. */
     List<String> pods() {
-        return space.client().pods().inNamespace(space.name()).list().getItems().stream()
+        return namespace.client().pods().inNamespace(namespace.name()).list().getItems().stream()
                 .map(p -> p.getMetadata().getName())
                 .sorted()
                 .toList();
@@ -64,13 +64,13 @@ final class SimulatedClusters implements AutoCloseable {
 
     /** Adds clusters until there are so many, and waits until all are green. */
     void grow(int size) {
-        Fleet fleet = Fleet.unscheduled(space, size);
+        Fleet fleet = Fleet.unscheduled(namespace, size);
         fleet.apply();
         fleet.awaitPods();
         for (int i = size(); i < size; i++) {
             add(EsAnswers::new);
         }
-        Waiting.until("all green", PATIENCE, () -> green() + " of " + size, () -> green() == size);
+        Waiting.until("all green", TIMEOUT, () -> green() + " of " + size, () -> green() == size);
     }
 
     static String address(int cluster) {
@@ -80,20 +80,27 @@ final class SimulatedClusters implements AutoCloseable {
     /** Starts the next cluster, whose pods exist. Its answers are created from its name and its pods. */
     <A extends EsAnswers> A add(BiFunction<String, List<Pod>, A> simulation) {
         int i = size();
-        List<Pod> pods = space.cluster(name(i)).pods();
-        Secret certificate = space.client()
+        List<Pod> pods = namespace.cluster(name(i)).pods();
+        Secret certificate = namespace
+                .client()
                 .secrets()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(Names.httpCertificates(name(i)))
                 .require();
         A answers = simulation.apply(name(i), pods);
         servers.add(SimulatedElasticsearch.of(address(firstAddress + i), ServerCertificate.of(certificate), answers));
-        pods.forEach(pod -> SimulatedKubelet.runs(space.client(), pod, address(firstAddress + i)));
+        pods.forEach(pod -> SimulatedKubelet.runs(namespace.client(), pod, address(firstAddress + i)));
         return answers;
     }
 
     private long green() {
-        return space.client().resources(ElasticCluster.class).inNamespace(space.name()).list().getItems().stream()
+        return namespace
+                .client()
+                .resources(ElasticCluster.class)
+                .inNamespace(namespace.name())
+                .list()
+                .getItems()
+                .stream()
                 .filter(c ->
                         c.getStatus() != null && "green".equals(c.getStatus().health()))
                 .count();
@@ -102,12 +109,9 @@ final class SimulatedClusters implements AutoCloseable {
     /** Makes the last one answer or hang, and waits until the operator has noticed. */
     void last(Mode mode) {
         servers.getLast().turn(mode);
-        Cluster cluster = space.cluster(lastName());
+        Cluster cluster = namespace.cluster(lastName());
         Waiting.until(
-                lastName() + " " + mode,
-                PATIENCE,
-                cluster::progress,
-                () -> cluster.isGreen() == (mode == Mode.ANSWERS));
+                lastName() + " " + mode, TIMEOUT, cluster::progress, () -> cluster.isGreen() == (mode == Mode.ANSWERS));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.shardwright.bench;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,15 +28,15 @@ final class StartSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh();
-                Space space = installation.space("start")) {
+                TestNamespace namespace = installation.namespace("start")) {
             installation.operator().scale(0);
             List<Start> deployed = new ArrayList<>();
             List<Start> plain = new ArrayList<>();
             double[] memory = new double[2];
-            for (int i = 0; i < Size.STARTS.number(); i++) {
-                boolean last = i == Size.STARTS.number() - 1;
-                memory[0] = deployed(installation, new FirstReconcile(space, "deployed-" + i), deployed, last);
-                memory[1] = plain(installation, new FirstReconcile(space, "plain-" + i), plain, last);
+            for (int i = 0; i < BenchSetting.STARTS.number(); i++) {
+                boolean last = i == BenchSetting.STARTS.number() - 1;
+                memory[0] = deployed(installation, new FirstReconcile(namespace, "deployed-" + i), deployed, last);
+                memory[1] = plain(installation, new FirstReconcile(namespace, "plain-" + i), plain, last);
             }
             List<Double> handovers = handovers(installation);
             return List.of(
@@ -84,7 +84,7 @@ final class StartSection implements Section {
         try (first) {
             free(installation);
             installation.operator().scaleWithoutWaiting(1);
-            OperatorProcess process = Moment.when("the process", () -> installation.operator().pods().stream()
+            OperatorProcess process = FastWaiting.when("the process", () -> installation.operator().pods().stream()
                     .flatMap(p -> OperatorProcess.in(p).stream())
                     .findFirst());
             starts.add(start(process, OperatorEndpoint.of(process.address()), first));
@@ -105,9 +105,10 @@ final class StartSection implements Section {
     }
 
     private static Start start(OperatorProcess process, OperatorEndpoint endpoint, FirstReconcile first) {
-        Instant ready = Moment.when("ready", () -> endpoint.ready() ? Optional.of(Instant.now()) : Optional.empty());
+        Instant ready =
+                FastWaiting.when("ready", () -> endpoint.ready() ? Optional.of(Instant.now()) : Optional.empty());
         Instant began = process.started();
-        Start start = new Start(Moment.seconds(began, ready), Moment.seconds(began, first.await()));
+        Start start = new Start(FastWaiting.seconds(began, ready), FastWaiting.seconds(began, first.await()));
         Console.say("  ready and first reconcile after " + start);
         return start;
     }
@@ -115,7 +116,7 @@ final class StartSection implements Section {
     /** At rest, and without the cluster that it has seen. */
     private static double memory(FirstReconcile first, OperatorProcess process) {
         first.close();
-        Pause.of("without clusters", Size.REST.seconds());
+        Pause.of("without clusters", BenchSetting.REST.seconds());
         return process.memory();
     }
 
@@ -132,8 +133,8 @@ final class StartSection implements Section {
     private static List<Double> handovers(Installation installation) {
         installation.operator().scale(2);
         List<Double> seconds = new ArrayList<>();
-        for (int i = 0; i < Size.HANDOVERS.number(); i++) {
-            String leader = Moment.when("a leader", () -> leader(installation));
+        for (int i = 0; i < BenchSetting.HANDOVERS.number(); i++) {
+            String leader = FastWaiting.when("a leader", () -> leader(installation));
             Instant stopped = Instant.now();
             installation
                     .client()
@@ -141,8 +142,8 @@ final class StartSection implements Section {
                     .inNamespace(Operator.NAMESPACE)
                     .withName(leader)
                     .delete();
-            Moment.when("another leader", () -> leader(installation).filter(l -> !l.equals(leader)));
-            seconds.add(Moment.seconds(stopped, Instant.now()));
+            FastWaiting.when("another leader", () -> leader(installation).filter(l -> !l.equals(leader)));
+            seconds.add(FastWaiting.seconds(stopped, Instant.now()));
             Console.say("  another leads after %.2f s".formatted(seconds.getLast()));
             installation.operator().awaitReady();
         }

@@ -14,8 +14,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,19 +43,19 @@ class A01QuickstartTest {
 
     @Test
     @DisplayName("A1 quickstart: green, 5/5, one UUID, at most 40 writes")
-    void quickstart(Spaces spaces, AuditLog audit, Figures figures, Operator operator) {
+    void quickstart(TestNamespaces namespaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
-        ours(spaces, audit);
+        ours(namespaces, audit);
         checkWrites(figures, "");
     }
 
     @Test
     @Tag("full")
     @DisplayName("A1 quickstart, three runs: green, 5/5, one UUID, at most 40 writes and 1.15 times the time by hand")
-    void threeRuns(Spaces spaces, AuditLog audit, Figures figures, Operator operator) {
+    void threeRuns(TestNamespaces namespaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
         for (int run = 0; run < 3; run++) {
-            pair(spaces, audit);
+            pair(namespaces, audit);
         }
         checkWrites(figures, "-three-runs");
         figures.record("by-hand-seconds-to-green", byHand);
@@ -77,20 +77,20 @@ class A01QuickstartTest {
     }
 
     /** One run of each; which is first alternates, as the second finds warmer caches. */
-    private void pair(Spaces spaces, AuditLog audit) {
+    private void pair(TestNamespaces namespaces, AuditLog audit) {
         if (ours.size() % 2 == 0) {
-            byHand(spaces);
-            ours(spaces, audit);
+            byHand(namespaces);
+            ours(namespaces, audit);
         } else {
-            ours(spaces, audit);
-            byHand(spaces);
+            ours(namespaces, audit);
+            byHand(namespaces);
         }
     }
 
-    private void ours(Spaces spaces, AuditLog audit) {
-        Space space = spaces.open("a1");
+    private void ours(TestNamespaces namespaces, AuditLog audit) {
+        TestNamespace namespace = namespaces.open("a1");
         Instant began = Instant.now();
-        Cluster cluster = space.apply(SAMPLE);
+        Cluster cluster = namespace.apply(SAMPLE);
         int nodes = spec().totalReplicas();
         Elastic elastic = cluster.elastic().awaitGreen(nodes, Cluster.FORMATION);
         Instant green = Instant.now();
@@ -108,22 +108,22 @@ class A01QuickstartTest {
                         .toList());
         if (audit.available()) {
             Requests made = audit.of(Operator.USER, began, Instant.now())
-                    .in(space.name())
+                    .in(namespace.name())
                     .writes();
             Console.say("  " + made + ", of these events: " + made.events().size());
             writes.add(made.size());
         }
-        space.delete();
+        namespace.delete();
     }
 
-    private void byHand(Spaces spaces) {
-        Space space = spaces.open("a1-hand");
+    private void byHand(TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("a1-hand");
         Baseline baseline = Baseline.of(spec());
         Instant began = Instant.now();
-        baseline.apply(space).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
+        baseline.apply(namespace).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
         byHand.add(seconds(began, Instant.now()));
         Console.say("  by hand: green after %.1f s".formatted(byHand.getLast()));
-        space.delete();
+        namespace.delete();
     }
 
     private static ElasticClusterSpec spec() {

@@ -74,10 +74,10 @@ class A02BootstrapSettingTest {
                 "bootstrap object gone",
                 Duration.ofMinutes(1),
                 cluster::progress,
-                () -> cluster.space()
+                () -> cluster.namespace()
                                 .client()
                                 .configMaps()
-                                .inNamespace(cluster.space().name())
+                                .inNamespace(cluster.namespace().name())
                                 .withName(Names.bootstrap(cluster.name()))
                                 .get()
                         == null);

@@ -9,7 +9,7 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Sampler;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,10 +46,10 @@ class A03OperatorKilledTest {
 
     @Test
     @DisplayName("A3 operator killed at 10 random moments of the formation: one UUID, green")
-    void tenMoments(Spaces spaces, Operator operator) {
+    void tenMoments(TestNamespaces namespaces, Operator operator) {
         int kills = 0;
         while (kills < KILLS) {
-            int hits = form(spaces, operator, KILLS - kills, LONGEST_PAUSE_MILLIS);
+            int hits = form(namespaces, operator, KILLS - kills, LONGEST_PAUSE_MILLIS);
             assertThat(hits).as("kills that hit this formation").isPositive();
             kills += hits;
         }
@@ -58,12 +58,12 @@ class A03OperatorKilledTest {
     @Test
     @Tag("full")
     @DisplayName("A3 two operator replicas, the leader killed while the cluster forms: one UUID, green")
-    void leaderKilled(Spaces spaces, Operator operator) {
+    void leaderKilled(TestNamespaces namespaces, Operator operator) {
         operator.scale(2);
         Waiting.until("a leader", Duration.ofMinutes(1), () -> "", () -> operator.leader()
                 .isPresent());
 
-        assertThat(form(spaces, operator, 2, LONGEST_PAUSE_MILLIS))
+        assertThat(form(namespaces, operator, 2, LONGEST_PAUSE_MILLIS))
                 .as("kills that hit a formation")
                 .isPositive();
     }
@@ -71,19 +71,19 @@ class A03OperatorKilledTest {
     @Test
     @Tag("full")
     @DisplayName("A3 operator killed once in each of 10 formations, at random: one UUID, green")
-    void tenFormations(Spaces spaces, Operator operator) {
+    void tenFormations(TestNamespaces namespaces, Operator operator) {
         int kills = 0;
         for (int i = 0; i < KILLS; i++) {
-            kills += form(spaces, operator, 1, LONGEST_PAUSE_MILLIS * 3);
+            kills += form(namespaces, operator, 1, LONGEST_PAUSE_MILLIS * 3);
         }
         assertThat(kills).as("kills that hit a formation").isGreaterThanOrEqualTo(KILLS / 2);
     }
 
     /** Forms a cluster of three, kills the operator so often on the way, and says how many kills came before green. */
-    private int form(Spaces spaces, Operator operator, int kills, int longestPauseMillis) {
-        var space = spaces.open("a3");
+    private int form(TestNamespaces namespaces, Operator operator, int kills, int longestPauseMillis) {
+        var namespace = namespaces.open("a3");
         Instant began = Instant.now();
-        Cluster cluster = space.apply(ClusterManifest.load("mixed"));
+        Cluster cluster = namespace.apply(ClusterManifest.load("mixed"));
         int done = 0;
         try (Sampler<String> uuids =
                 Sampler.every(Duration.ofSeconds(1), () -> cluster.status().map(ElasticClusterStatus::clusterUUID))) {
@@ -103,7 +103,7 @@ class A03OperatorKilledTest {
         }
         assertThat(cluster.elastic().uuids()).as("UUIDs that the nodes name").containsExactly(cluster.uuid());
         assertThat(cluster.elastic().nodes()).hasSize(3);
-        space.delete();
+        namespace.delete();
         return done;
     }
 }

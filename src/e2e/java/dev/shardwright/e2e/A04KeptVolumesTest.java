@@ -40,7 +40,7 @@ class A04KeptVolumesTest {
                 .as("nothing by which Argo CD takes them for its own")
                 .noneMatch(c -> c.getMetadata().getLabels().containsKey(Labels.INSTANCE));
 
-        cluster.space().apply(shared.manifest());
+        cluster.namespace().apply(shared.manifest());
         cluster.awaitGreen();
 
         same(cluster, uuid, "before-delete");
@@ -57,10 +57,10 @@ class A04KeptVolumesTest {
         cluster.elastic().index("before-loss", DOCUMENTS);
         Set<String> before = uids(cluster);
 
-        cluster.space()
+        cluster.namespace()
                 .client()
                 .pods()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withLabels(Labels.selector(cluster.name()))
                 .delete();
         Waiting.until("five new pods", Duration.ofMinutes(3), cluster::progress, () -> {

@@ -7,7 +7,7 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Hosts;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.Map;
@@ -44,22 +44,22 @@ class A05MaxMapCountTest {
 
     @Test
     @DisplayName("A5 vm.max_map_count of the node is raised from 65530 by the init container")
-    void raised(Spaces spaces, Hosts hosts) {
+    void raised(TestNamespaces namespaces, Hosts hosts) {
         Cluster cluster =
-                spaces.open("a5").apply(ClusterManifest.load("single")).awaitGreen();
+                namespaces.open("a5").apply(ClusterManifest.load("single")).awaitGreen();
 
         assertThat(cluster.file("single-node-0", FILE).trim()).isEqualTo(ENOUGH);
         String node = cluster.pods().getFirst().getSpec().getNodeName();
         assertThat(hosts.run(node, "cat " + FILE).trim()).isEqualTo(ENOUGH);
-        cluster.space().delete();
+        cluster.namespace().delete();
     }
 
     @Test
     @DisplayName("A5 vm.max_map_count too low without the init container: a condition explains it")
-    void explained(Spaces spaces) {
+    void explained(TestNamespaces namespaces) {
         ClusterManifest manifest =
                 ClusterManifest.load("single").put("/kernel", "maxMapCount: {mode: AssumeConfigured}");
-        Cluster cluster = spaces.open("a5").apply(manifest);
+        Cluster cluster = namespaces.open("a5").apply(manifest);
 
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(3));
 
@@ -68,6 +68,6 @@ class A05MaxMapCountTest {
         assertThat(cluster.pods()).allSatisfy(pod -> assertThat(pod.getSpec().getInitContainers())
                 .allSatisfy(
                         c -> assertThat(c.getSecurityContext().getPrivileged()).isNotEqualTo(true)));
-        cluster.space().delete();
+        cluster.namespace().delete();
     }
 }

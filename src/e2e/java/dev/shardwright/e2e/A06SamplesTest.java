@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,8 +29,8 @@ class A06SamplesTest {
 
     @Test
     @DisplayName("A6 sample with its own users reaches Ready")
-    void ownUsers(Spaces spaces) throws IOException {
-        reachesReady("custom-users.yaml", spaces);
+    void ownUsers(TestNamespaces namespaces) throws IOException {
+        reachesReady("custom-users.yaml", namespaces);
     }
 
     /** Several at a time: half of the time is spent waiting. */
@@ -39,20 +39,21 @@ class A06SamplesTest {
     @ParameterizedTest(name = "A6 sample {0} reaches Ready")
     @MethodSource("files")
     @DisplayName("A6 samples:")
-    void reachesReady(String file, Spaces spaces) throws IOException {
-        Space space = spaces.open("a6");
-        List<HasMetadata> items = space.apply(Files.readString(SAMPLES.resolve(file)));
+    void reachesReady(String file, TestNamespaces namespaces) throws IOException {
+        TestNamespace namespace = namespaces.open("a6");
+        List<HasMetadata> items = namespace.apply(Files.readString(SAMPLES.resolve(file)));
 
         List<Cluster> clusters = items.stream()
                 .filter(i -> "ElasticCluster".equals(i.getKind()))
-                .map(i -> space.in(i.getMetadata().getNamespace())
+                .map(i -> namespace
+                        .in(i.getMetadata().getNamespace())
                         .cluster(i.getMetadata().getName()))
                 .toList();
         assertThat(clusters).as("clusters in " + file).isNotEmpty();
         clusters.forEach(Cluster::awaitGreen);
         clusters.forEach(
                 c -> assertThat(c.elastic().nodes()).hasSameSizeAs(c.pods()).isNotEmpty());
-        clusters.forEach(c -> c.space().close());
+        clusters.forEach(c -> c.namespace().close());
     }
 
     static Stream<String> files() throws IOException {

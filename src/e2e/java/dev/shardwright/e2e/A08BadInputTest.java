@@ -8,11 +8,11 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Footprint;
+import dev.shardwright.e2e.harness.ObjectVersions;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -48,11 +48,11 @@ class A08BadInputTest {
     private static Cluster old;
 
     @BeforeAll
-    static void runningClusters(Spaces spaces, Operator operator) {
+    static void runningClusters(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("a8");
-        cluster = space.apply(GOOD);
-        old = space.apply(OLD);
+        TestNamespace namespace = namespaces.open("a8");
+        cluster = namespace.apply(GOOD);
+        old = namespace.apply(OLD);
         cluster.awaitGreen();
         old.awaitGreen();
     }
@@ -61,12 +61,12 @@ class A08BadInputTest {
     @MethodSource("dev.shardwright.e2e.BadInput#refused")
     @DisplayName("A8 refused, and nothing changes:")
     void refused(BadInput input) {
-        Footprint before = Footprint.of(cluster);
+        ObjectVersions before = ObjectVersions.of(cluster);
 
         String message = apply(input.change().apply(GOOD)).orElseThrow(() -> new AssertionError("accepted: " + input));
 
         assertThat(message).contains(input.words());
-        assertThat(Footprint.of(cluster)).isEqualTo(before);
+        assertThat(ObjectVersions.of(cluster)).isEqualTo(before);
     }
 
     @ParameterizedTest(name = "A8 {0}")
@@ -88,12 +88,12 @@ class A08BadInputTest {
         ClusterManifest manifest = GOOD.named("a-cluster-with-a-name-that-leaves-no-room-for-anything-else");
 
         Optional<String> refused = apply(manifest);
-        Cluster tooLong = cluster.space().cluster(manifest.name());
+        Cluster tooLong = cluster.namespace().cluster(manifest.name());
         String message =
                 refused.orElseGet(() -> tooLong.await("Stalled", "True", SOON).getMessage());
 
         assertThat(message).containsIgnoringCase("name").containsAnyOf("characters", "long");
-        assertThat(Footprint.of(tooLong).objects()).isEmpty();
+        assertThat(ObjectVersions.of(tooLong).objects()).isEmpty();
         tooLong.resource().delete();
     }
 
@@ -101,13 +101,13 @@ class A08BadInputTest {
     @DisplayName("A8 version without an image, new cluster: the condition says so, and the fix is taken")
     void imageMissingFromTheStart() {
         ClusterManifest manifest = GOOD.named("new");
-        cluster.space().apply(manifest.put("/version", MISSING_VERSION));
-        Cluster fresh = cluster.space().cluster("new");
+        cluster.namespace().apply(manifest.put("/version", MISSING_VERSION));
+        Cluster fresh = cluster.namespace().cluster("new");
 
         Condition stalled = fresh.await("Stalled", "True", Duration.ofMinutes(3));
         assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
 
-        cluster.space().apply(manifest);
+        cluster.namespace().apply(manifest);
         fresh.awaitGreen();
         assertThat(fresh.is("Stalled")).isFalse();
         fresh.delete();
@@ -118,7 +118,7 @@ class A08BadInputTest {
             "A8 version without an image, running cluster: one node at most, told in Stalled, and going back is taken")
     void imageMissingLater() {
         Map<String, String> before = cluster.incarnations();
-        cluster.space().apply(GOOD.put("/version", MISSING_VERSION));
+        cluster.namespace().apply(GOOD.put("/version", MISSING_VERSION));
 
         Condition stalled = cluster.await("Stalled", "True", LATER);
         assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
@@ -131,7 +131,7 @@ class A08BadInputTest {
                                 .count()
                         <= 1);
 
-        cluster.space().apply(GOOD);
+        cluster.namespace().apply(GOOD);
         cluster.awaitGreen();
         assertThat(cluster.is("Stalled")).isFalse();
     }
@@ -141,19 +141,20 @@ class A08BadInputTest {
     void newWithoutMasters() {
         ClusterManifest manifest = GOOD.named("headless").putInPool("node", "roles", "[data]");
 
-        assertThatThrownBy(() -> cluster.space().apply(manifest))
+        assertThatThrownBy(() -> cluster.namespace().apply(manifest))
                 .isInstanceOf(KubernetesClientException.class)
                 .hasMessageContaining("at least one pool needs the role master");
-        assertThat(Footprint.of(cluster.space().cluster("headless")).objects()).isEmpty();
+        assertThat(ObjectVersions.of(cluster.namespace().cluster("headless")).objects())
+                .isEmpty();
     }
 
     private static void standsAndIsFixed(
             Cluster on, ClusterManifest good, ClusterManifest bad, List<String> words, AuditLog audit) {
-        Footprint before = Footprint.of(on);
+        ObjectVersions before = ObjectVersions.of(on);
         Optional<String> refused = apply(bad);
         if (refused.isPresent()) {
             assertThat(refused.get()).contains(words);
-            assertThat(Footprint.of(on)).isEqualTo(before);
+            assertThat(ObjectVersions.of(on)).isEqualTo(before);
             return;
         }
 
@@ -164,26 +165,26 @@ class A08BadInputTest {
         assertThat(on.is("Ready")).as("the cluster goes on working").isTrue();
 
         Instant from = Instant.now();
-        Waiting.during("nothing changes", STANDING, on::progress, () -> Footprint.of(on)
+        Waiting.during("nothing changes", STANDING, on::progress, () -> ObjectVersions.of(on)
                 .equals(before));
         if (audit.available()) {
-            Requests made =
-                    audit.of(Operator.USER, from, Instant.now()).in(on.space().name());
+            Requests made = audit.of(Operator.USER, from, Instant.now())
+                    .in(on.namespace().name());
             assertThat(made.writes().size() + made.reads().size())
                     .as("a hot loop? " + made)
                     .isLessThanOrEqualTo(HANDFUL);
         }
 
-        on.space().apply(good);
+        on.namespace().apply(good);
         on.await("Stalled", "False", SOON);
         on.awaitGreen();
-        assertThat(Footprint.of(on)).isEqualTo(before);
+        assertThat(ObjectVersions.of(on)).isEqualTo(before);
     }
 
     /** Applies it and gives the API server's objection, if it has one. */
     private static Optional<String> apply(ClusterManifest manifest) {
         try {
-            cluster.space().apply(manifest);
+            cluster.namespace().apply(manifest);
             return Optional.empty();
         } catch (KubernetesClientException e) {
             String message =

@@ -10,8 +10,8 @@ import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.SharedCluster;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,7 +36,7 @@ class A10OperatorProcessTest {
     void startAndMemory(
             KubernetesClient client,
             SharedCluster shared,
-            Spaces spaces,
+            TestNamespaces namespaces,
             Operator operator,
             Hosts hosts,
             Figures figures) {
@@ -54,20 +54,21 @@ class A10OperatorProcessTest {
         settle(operator, "idle");
         figures.record("operator-rss-mib-idle", resident(hosts, operator));
 
-        figures.record("operator-start-to-first-reconcile-seconds", startToFirstReconcile(spaces, operator, hosts));
+        figures.record("operator-start-to-first-reconcile-seconds", startToFirstReconcile(namespaces, operator, hosts));
 
         Cluster cluster =
-                spaces.open("a10").apply(ClusterManifest.load("single")).awaitGreen();
+                namespaces.open("a10").apply(ClusterManifest.load("single")).awaitGreen();
         settle(operator, "with one cluster");
         figures.record("operator-rss-mib-1-cluster", resident(hosts, operator));
-        cluster.space().close();
+        cluster.namespace().close();
     }
 
     /** A resource that waits while the operator is away: its first status is the end of the first reconcile. */
-    private static double startToFirstReconcile(Spaces spaces, Operator operator, Hosts hosts) {
+    private static double startToFirstReconcile(TestNamespaces namespaces, Operator operator, Hosts hosts) {
         operator.scale(0);
-        Space space = spaces.open("a10-first");
-        Cluster cluster = space.apply(ClusterManifest.load("single").put("/secureSettings", "[{secretName: absent}]"));
+        TestNamespace namespace = namespaces.open("a10-first");
+        Cluster cluster =
+                namespace.apply(ClusterManifest.load("single").put("/secureSettings", "[{secretName: absent}]"));
         operator.scaleWithoutWaiting(1);
         Waiting.until("first reconcile", Duration.ofMinutes(2), () -> "", () -> cluster.status()
                 .isPresent());
@@ -75,7 +76,7 @@ class A10OperatorProcessTest {
         double seconds = Duration.between(started(operator.awaitReady(), hosts), reconciled)
                         .toMillis()
                 / 1000.0;
-        space.close();
+        namespace.close();
         return seconds;
     }
 

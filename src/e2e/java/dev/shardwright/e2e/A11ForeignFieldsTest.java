@@ -7,7 +7,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Service;
@@ -55,15 +55,16 @@ class A11ForeignFieldsTest {
 
     @Test
     @DisplayName("A11 a user's label on our Service and another controller's fields are left alone, no write ping-pong")
-    void leftAlone(Spaces spaces, Operator operator, AuditLog audit) {
+    void leftAlone(TestNamespaces namespaces, Operator operator, AuditLog audit) {
         operator.awaitReady();
-        Cluster cluster = spaces.open("a11")
+        Cluster cluster = namespaces
+                .open("a11")
                 .apply(ClusterManifest.load("single").put("/http", "service: {type: LoadBalancer}"))
                 .awaitGreen();
-        service = cluster.space()
+        service = cluster.namespace()
                 .client()
                 .services()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withName(Names.httpService(cluster.name()));
         PatchContext controller = new PatchContext.Builder()
                 .withPatchType(PatchType.SERVER_SIDE_APPLY)
@@ -94,7 +95,7 @@ class A11ForeignFieldsTest {
         assertThat(service.get().getStatus().getLoadBalancer().getIngress()).hasSize(1);
         if (audit.available()) {
             assertThat(audit.of(Operator.USER, from, Instant.now())
-                            .in(cluster.space().name())
+                            .in(cluster.namespace().name())
                             .writes()
                             .where(r -> r.resource().startsWith("services"))
                             .all())

@@ -7,14 +7,14 @@ import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.Leftovers;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Remains;
-import dev.shardwright.e2e.harness.Spaces;
-import dev.shardwright.e2e.harness.Witness;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,15 +38,15 @@ class B01ScalingTest {
 
     @Test
     @DisplayName("B1 data 2 -> 4 -> 2 and master 3 -> 1 -> 3: no document lost, an administrator's own entries kept")
-    void upAndDown(Spaces spaces, Figures figures) {
-        Cluster cluster = spaces.open("b1").apply(FIVE).awaitGreen();
-        Remains.ofAnAdministrator(cluster);
-        Remains before = Remains.of(cluster);
-        assertThat(before.settings()).containsEntry(Remains.FOREIGN_FILTER, Remains.FOREIGN_NODE);
-        assertThat(before.exclusions()).containsExactly(Remains.FOREIGN_NODE);
+    void upAndDown(TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces.open("b1").apply(FIVE).awaitGreen();
+        Leftovers.ofAnAdministrator(cluster);
+        Leftovers before = Leftovers.of(cluster);
+        assertThat(before.settings()).containsEntry(Leftovers.FOREIGN_FILTER, Leftovers.FOREIGN_NODE);
+        assertThat(before.exclusions()).containsExactly(Leftovers.FOREIGN_NODE);
 
-        try (Witness witness =
-                Witness.of(cluster, WrittenIndex.replicated("copied"), WrittenIndex.singleCopy("single"))) {
+        try (ChangeMonitor monitor =
+                ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"), WrittenIndex.singleCopy("single"))) {
             carryOut(cluster, replicas(FIVE, "data", 4), A_FEW_NODES);
             assertThat(cluster.elastic().nodes()).contains("five-data-2", "five-data-3");
             carryOut(cluster, FIVE, A_FEW_NODES);
@@ -59,27 +59,30 @@ class B01ScalingTest {
             assertThat(cluster.elastic().nodes()).hasSize(5);
 
             before.awaitAgain(cluster);
-            assertThat(witness.seen().saw(Remains.OWN_FILTER))
+            assertThat(monitor.seen().saw(Leftovers.OWN_FILTER))
                     .as("nodes were drained before they went")
                     .isTrue();
-            witness.testify(figures, "scaling").neverRed().neverWithoutMasters().neverRestarted(STAYING::contains);
+            monitor.finishAndVerify(figures, "scaling")
+                    .neverRed()
+                    .neverWithoutMasters()
+                    .neverRestarted(STAYING::contains);
         }
     }
 
     @Test
     @Tag("full")
     @DisplayName("B1 one mixed node -> dedicated pools: the new master joins before the old one leaves")
-    void mixedToDedicated(Spaces spaces, Figures figures) {
+    void mixedToDedicated(TestNamespaces namespaces, Figures figures) {
         ClusterManifest mixed = ClusterManifest.load("single");
         ClusterManifest dedicated = mixed.with(
                 m -> m.spec().set("nodePools", ClusterManifest.load("small").pools()));
-        Cluster cluster = spaces.open("b1-mixed").apply(mixed).awaitGreen();
+        Cluster cluster = namespaces.open("b1-mixed").apply(mixed).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.singleCopy("single"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             carryOut(cluster, dedicated, EVERY_NODE);
 
             assertThat(podNames(cluster)).containsExactly("single-data-0", "single-data-1", "single-master-0");
-            witness.testify(figures, "mixed-to-dedicated")
+            monitor.finishAndVerify(figures, "mixed-to-dedicated")
                     .neverRed()
                     .neverWithoutMasters()
                     .sawTogether("single-node-0", "single-master-0")

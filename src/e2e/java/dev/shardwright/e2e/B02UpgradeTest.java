@@ -5,14 +5,14 @@ import static dev.shardwright.e2e.Changes.carryOut;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.Leftovers;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Remains;
-import dev.shardwright.e2e.harness.Spaces;
-import dev.shardwright.e2e.harness.Witness;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,37 +35,39 @@ class B02UpgradeTest {
 
     @Test
     @DisplayName("B2 8.19.21 -> 9.5.3: masters last, never red, write gap at most 40 s, 0 documents lost")
-    void toTheNewest(Spaces spaces, Figures figures) {
-        upgrade("8.19.21", "9.5.3", spaces, figures);
+    void toTheNewest(TestNamespaces namespaces, Figures figures) {
+        upgrade("8.19.21", "9.5.3", namespaces, figures);
     }
 
     @Test
     @Tag("full")
     @DisplayName("B2 7.17.29 -> 8.19.21: masters last, never red, write gap at most 40 s, 0 documents lost")
-    void fromTheOldest(Spaces spaces, Figures figures) {
-        upgrade("7.17.29", "8.19.21", spaces, figures);
+    void fromTheOldest(TestNamespaces namespaces, Figures figures) {
+        upgrade("7.17.29", "8.19.21", namespaces, figures);
     }
 
-    private static void upgrade(String old, String wanted, Spaces spaces, Figures figures) {
-        Cluster cluster =
-                spaces.open("b2").apply(FIVE.put("/version", '"' + old + '"')).awaitGreen();
+    private static void upgrade(String old, String wanted, TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces
+                .open("b2")
+                .apply(FIVE.put("/version", '"' + old + '"'))
+                .awaitGreen();
         assertThat(cluster.status().orElseThrow().version()).isEqualTo(old);
-        Remains before = Remains.of(cluster);
+        Leftovers before = Leftovers.of(cluster);
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             carryOut(cluster, FIVE.put("/version", '"' + wanted + '"'), EVERY_NODE);
 
             assertThat(cluster.status().orElseThrow().version()).isEqualTo(wanted);
-            assertThat(Remains.of(cluster).settings()).isEqualTo(before.settings());
-            assertThat(Remains.of(cluster).exclusions()).isEqualTo(before.exclusions());
-            witness.testify(figures, "upgrade-from-" + old)
+            assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());
+            assertThat(Leftovers.of(cluster).exclusions()).isEqualTo(before.exclusions());
+            monitor.finishAndVerify(figures, "upgrade-from-" + old)
                     .neverRed()
                     .noMasterNewerThanData("master")
                     .neverDown(1, podNames(cluster));
-            assertThat(witness.seen().restarts(pod -> true))
+            assertThat(monitor.seen().restarts(pod -> true))
                     .as("restarts of pods")
                     .isEqualTo(5);
-            assertThat(witness.writer().longestWait()).as("write gap").isLessThanOrEqualTo(LONGEST_GAP);
+            assertThat(monitor.writer().longestWait()).as("write gap").isLessThanOrEqualTo(LONGEST_GAP);
         }
     }
 }

@@ -4,15 +4,15 @@ import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.Changes.carryOut;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -41,11 +41,12 @@ class B04BrokenSpecTest {
     @Test
     @DisplayName("B4 invalid setting on the data pool -> crash loop -> reverted: mended without help, masters never"
             + " restarted")
-    void crashLoop(Spaces spaces, Figures figures) {
-        Cluster cluster = spaces.open("b4").apply(SMALL).awaitGreen();
+    void crashLoop(TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces.open("b4").apply(SMALL).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
-            cluster.space().apply(SMALL.putInPool("data", "config", "{indices.recovery.max_bytes_per_sec: plenty}"));
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            cluster.namespace()
+                    .apply(SMALL.putInPool("data", "config", "{indices.recovery.max_bytes_per_sec: plenty}"));
             Waiting.until(
                     "a data node in a crash loop",
                     TRIAL,
@@ -62,17 +63,19 @@ class B04BrokenSpecTest {
 
             carryOut(cluster, SMALL, A_FEW_NODES);
 
-            witness.testify(figures, "crash-loop").neverRed().neverRestarted(pod -> !pod.equals(Pods.name(victim)));
+            monitor.finishAndVerify(figures, "crash-loop")
+                    .neverRed()
+                    .neverRestarted(pod -> !pod.equals(Pods.name(victim)));
         }
     }
 
     @Test
     @DisplayName("B4 all pods Pending (impossible selector) -> fixed -> green")
-    void neverScheduled(Spaces spaces) {
-        Cluster cluster = spaces.open("b4-pending").apply(SINGLE.putInPool("node", "podTemplate", NOWHERE));
+    void neverScheduled(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("b4-pending").apply(SINGLE.putInPool("node", "podTemplate", NOWHERE));
         pending(cluster, "single-node-0");
 
-        cluster.space().apply(SINGLE);
+        cluster.namespace().apply(SINGLE);
         cluster.awaitGreen();
 
         assertThat(cluster.elastic().nodes()).containsExactly("single-node-0");
@@ -81,18 +84,20 @@ class B04BrokenSpecTest {
     @Test
     @Tag("full")
     @DisplayName("B4 a running pool gets an impossible selector: one node waits, the others stay; fixed -> green")
-    void noLongerScheduled(Spaces spaces, Figures figures) {
-        Cluster cluster = spaces.open("b4-selector").apply(SMALL).awaitGreen();
+    void noLongerScheduled(TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces.open("b4-selector").apply(SMALL).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
-            cluster.space().apply(SMALL.putInPool("data", "podTemplate", NOWHERE));
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            cluster.namespace().apply(SMALL.putInPool("data", "podTemplate", NOWHERE));
             Waiting.until("a data node Pending", TRIAL, cluster::progress, () -> phase(cluster, "Pending") == 1);
             Waiting.during("the others run", STANDING, cluster::progress, () -> phase(cluster, "Running") == 2);
 
             carryOut(cluster, SMALL, A_FEW_NODES);
 
-            witness.testify(figures, "impossible-selector").neverRed().neverRestarted(pod -> pod.contains("-master-"));
-            assertThat(witness.seen().restarts(pod -> true)).as("pods replaced").isLessThanOrEqualTo(2);
+            monitor.finishAndVerify(figures, "impossible-selector")
+                    .neverRed()
+                    .neverRestarted(pod -> pod.contains("-master-"));
+            assertThat(monitor.seen().restarts(pod -> true)).as("pods replaced").isLessThanOrEqualTo(2);
         }
     }
 

@@ -5,15 +5,15 @@ import static dev.shardwright.e2e.Changes.carryOut;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.Leftovers;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Remains;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,15 +36,15 @@ class B05RevertedTest {
     private static final Duration BEGINNING = Duration.ofMinutes(3);
 
     private static Cluster cluster;
-    private static Remains before;
+    private static Leftovers before;
     private static int runs;
 
     @BeforeAll
-    static void runningCluster(Spaces spaces, Operator operator) {
+    static void runningCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        cluster = spaces.open("b5").apply(Operation.START).awaitGreen();
-        Remains.ofAnAdministrator(cluster);
-        before = Remains.of(cluster);
+        cluster = namespaces.open("b5").apply(Operation.START).awaitGreen();
+        Leftovers.ofAnAdministrator(cluster);
+        before = Leftovers.of(cluster);
     }
 
     @ParameterizedTest(name = "B5 {0}, reverted in the middle")
@@ -67,8 +67,8 @@ class B05RevertedTest {
         Map<String, String> incarnations = cluster.incarnations();
         String index = "run-" + ++runs;
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated(index))) {
-            cluster.space().apply(operation.wanted());
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated(index))) {
+            cluster.namespace().apply(operation.wanted());
             Waiting.until(operation + ", half done", BEGINNING, cluster::progress, () -> operation
                     .middle()
                     .test(cluster, incarnations));
@@ -79,7 +79,7 @@ class B05RevertedTest {
             assertThat(podNames(cluster)).isEqualTo(nodes);
             assertThat(revisionsOfPods()).isEqualTo(revisionsWanted());
             before.awaitAgain(cluster);
-            witness.testify(figures, "reverted-" + operation.name().replace(' ', '-'));
+            monitor.finishAndVerify(figures, "reverted-" + operation.name().replace(' ', '-'));
         }
         cluster.elastic().send("DELETE", "/" + index, null);
     }

@@ -6,6 +6,7 @@ import static dev.shardwright.e2e.Changes.carryOut;
 import static dev.shardwright.e2e.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -14,10 +15,9 @@ import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.KeystoreReload;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -63,19 +63,22 @@ class B06VolumesAndKeystoreTest {
 
     @Test
     @DisplayName("B6 volumes +1Gi: every claim grows, no pod restarts")
-    void volumesGrow(Spaces spaces, Figures figures) {
-        Cluster cluster =
-                spaces.open("b6-volumes").requireGrowingVolumes().apply(SMALL).awaitGreen();
+    void volumesGrow(TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces
+                .open("b6-volumes")
+                .requireGrowingVolumes()
+                .apply(SMALL)
+                .awaitGreen();
         ClusterManifest larger =
                 SMALL.putInPool("data", "storage", "{size: 2Gi}").putInPool("master", "storage", "{size: 2Gi}");
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
-            cluster.space().apply(larger);
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            cluster.namespace().apply(larger);
             Waiting.until("claims of 2Gi", A_FEW_NODES, () -> sizes(cluster).toString(), () -> sizes(cluster)
                     .equals(Set.of("2Gi of 2Gi")));
             cluster.awaitSettled(A_FEW_NODES);
 
-            witness.testify(figures, "volumes-grown").neverRed().neverRestarted(pod -> true);
+            monitor.finishAndVerify(figures, "volumes-grown").neverRed().neverRestarted(pod -> true);
         }
         carryOut(cluster, replicas(larger, "data", 3), A_FEW_NODES);
         assertThat(sizes(cluster))
@@ -91,25 +94,25 @@ class B06VolumesAndKeystoreTest {
     @Test
     @Tag("full")
     @DisplayName("B6 secure settings added, changed, removed: elasticsearch-keystore list agrees on every pod")
-    void keystores(Spaces spaces, Figures figures) {
-        Space space = spaces.open("b6-keystore");
-        Cluster cluster = space.apply(MIXED).awaitGreen();
+    void keystores(TestNamespaces namespaces, Figures figures) {
+        TestNamespace namespace = namespaces.open("b6-keystore");
+        Cluster cluster = namespace.apply(MIXED).awaitGreen();
         ClusterManifest keyed = MIXED.put("/secureSettings", "[{secretName: " + KEYS + "}]");
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
-            keys(space, Map.of(FIRST, "b25l"));
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            keys(namespace, Map.of(FIRST, "b25l"));
             carryOut(cluster, keyed, EVERY_NODE);
             awaitKeystores(cluster, Map.of(FIRST, "b25l"));
 
-            keys(space, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
+            keys(namespace, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
             awaitKeystores(cluster, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
 
-            keys(space, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
+            keys(namespace, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
             awaitKeystores(cluster, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
 
             carryOut(cluster, MIXED, EVERY_NODE);
             awaitKeystores(cluster, Map.of());
-            witness.testify(figures, "secure-settings").neverDown(1, Changes.podNames(cluster));
+            monitor.finishAndVerify(figures, "secure-settings").neverDown(1, Changes.podNames(cluster));
         }
     }
 
@@ -117,19 +120,21 @@ class B06VolumesAndKeystoreTest {
     @Tag("full")
     @DisplayName(
             "B6 secure settings that running nodes take up: every keystore and every node has them, no pod restarts")
-    void reloaded(Spaces spaces, Operator operator, Figures figures) {
-        Space space = spaces.open("b6-reload");
-        keys(space, Map.of(FIRST, "b25l"));
+    void reloaded(TestNamespaces namespaces, Operator operator, Figures figures) {
+        TestNamespace namespace = namespaces.open("b6-reload");
+        keys(namespace, Map.of(FIRST, "b25l"));
         ClusterManifest keyed = SMALL.put("/secureSettings", "[{secretName: " + KEYS + "}]");
-        KeystoreReload.allowed(operator, space.client(), () -> {
-            Cluster cluster = space.apply(keyed).awaitGreen();
-            try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
-                keys(space, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
+        KeystoreReload.allowed(operator, namespace.client(), () -> {
+            Cluster cluster = namespace.apply(keyed).awaitGreen();
+            try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+                keys(namespace, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
                 awaitKeystores(cluster, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
-                keys(space, Map.of(SECOND, "dHdv"));
+                keys(namespace, Map.of(SECOND, "dHdv"));
                 awaitKeystores(cluster, Map.of(SECOND, "dHdv"));
                 awaitMarks(cluster);
-                witness.testify(figures, "secure-settings-reloaded").neverRed().neverRestarted(pod -> true);
+                monitor.finishAndVerify(figures, "secure-settings-reloaded")
+                        .neverRed()
+                        .neverRestarted(pod -> true);
             }
         });
     }
@@ -146,11 +151,11 @@ class B06VolumesAndKeystoreTest {
         });
     }
 
-    private static void keys(Space space, Map<String, String> entries) {
+    private static void keys(TestNamespace namespace, Map<String, String> entries) {
         Map<String, String> encoded = new TreeMap<>();
         entries.forEach((key, value) ->
                 encoded.put(key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
-        space.apply(new SecretBuilder()
+        namespace.apply(new SecretBuilder()
                 .withNewMetadata()
                 .withName(KEYS)
                 .endMetadata()
@@ -183,8 +188,8 @@ class B06VolumesAndKeystoreTest {
     }
 
     private static String shell(Cluster cluster, Pod pod, String script) {
-        Space space = cluster.space();
-        return Exec.shell(space.client(), space.name(), Pods.name(pod), Names.CONTAINER, script);
+        TestNamespace namespace = cluster.namespace();
+        return Exec.shell(namespace.client(), namespace.name(), Pods.name(pod), Names.CONTAINER, script);
     }
 
     private static Set<String> sizes(Cluster cluster) {

@@ -4,14 +4,14 @@ import static dev.shardwright.e2e.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import dev.shardwright.kubernetes.Names;
 import java.time.Duration;
@@ -34,21 +34,21 @@ class B07CertificatesTest {
 
     @Test
     @DisplayName("B7 transport CA rotated during a rolling restart: never loses quorum, 0 documents lost")
-    void rotatedDuringRestart(Spaces spaces, Operator operator, Figures figures) {
+    void rotatedDuringRestart(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
-        Cluster cluster = spaces.open("b7").apply(MIXED).awaitGreen();
+        Cluster cluster = namespaces.open("b7").apply(MIXED).awaitGreen();
         Map<String, String> before = cluster.incarnations();
         List<String> transport = trusted(cluster, Names.transportCertificates(cluster.name()));
         List<String> http = trusted(cluster, Names.httpCertificates(cluster.name()));
         assertThat(transport).hasSize(1);
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             ClusterManifest restarting = MIXED.put("/update", "{restartTrigger: first}");
-            cluster.space().apply(restarting);
+            cluster.namespace().apply(restarting);
             Waiting.until("the first node restarted", BEGINNING, cluster::progress, () -> !cluster.incarnations()
                     .equals(before));
 
-            cluster.space().apply(restarting.put("/certificates", "{rotationTrigger: first}"));
+            cluster.namespace().apply(restarting.put("/certificates", "{rotationTrigger: first}"));
             Waiting.until(
                     "only the new authorities trusted",
                     EVERY_NODE,
@@ -60,14 +60,14 @@ class B07CertificatesTest {
                             && cluster.isSettled());
 
             assertThat(cluster.elastic().nodes()).hasSize(3);
-            witness.testify(figures, "authorities-rotated")
+            monitor.finishAndVerify(figures, "authorities-rotated")
                     .neverRed()
                     .neverFewerMembers(2)
                     .neverDown(1, podNames(cluster));
-            assertThat(witness.seen().longestWithoutMaster())
+            assertThat(monitor.seen().longestWithoutMaster())
                     .as("without a master")
                     .isLessThanOrEqualTo(LONGEST_ELECTION);
-            assertThat(witness.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
+            assertThat(monitor.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
         }
     }
 
@@ -77,7 +77,7 @@ class B07CertificatesTest {
 
     /** The authorities in the Secret that the nodes mount. */
     private static List<String> trusted(Cluster cluster, String secret) {
-        String bundle = cluster.space().secret(secret, "ca.crt");
+        String bundle = cluster.namespace().secret(secret, "ca.crt");
         return Arrays.stream(bundle.split("-----BEGIN CERTIFICATE-----", -1))
                 .map(String::strip)
                 .filter(c -> !c.isEmpty())

@@ -6,20 +6,20 @@ import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
+import dev.shardwright.e2e.harness.Leftovers;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
-import dev.shardwright.e2e.harness.Remains;
 import dev.shardwright.e2e.harness.Repeatedly;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -56,11 +56,11 @@ class B08DisasterTest {
 
     @Test
     @DisplayName("B8 operator SIGKILLed every 20 s while a cluster of three grows, shrinks and restarts")
-    void operatorKilledWhileScalingAndRestarting(Spaces spaces, Operator operator, Figures figures) {
-        Cluster cluster = spaces.open("b8").apply(MIXED).awaitGreen();
-        Remains before = Remains.of(cluster);
+    void operatorKilledWhileScalingAndRestarting(TestNamespaces namespaces, Operator operator, Figures figures) {
+        Cluster cluster = namespaces.open("b8").apply(MIXED).awaitGreen();
+        Leftovers before = Leftovers.of(cluster);
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             try (Repeatedly kills = killing(operator)) {
                 carryOut(cluster, replicas(MIXED, "node", 4), LONG);
                 carryOut(cluster, MIXED, LONG);
@@ -69,10 +69,10 @@ class B08DisasterTest {
                 assertThat(kills.times()).as("kills").isGreaterThan(3);
             }
 
-            assertThat(Remains.of(cluster).settings()).isEqualTo(before.settings());
-            assertThat(Remains.of(cluster).exclusions()).isEqualTo(before.exclusions());
-            witness.testify(figures, "operator-killed").neverRed().neverDown(1, podNames(cluster));
-            assertThat(witness.seen().restarts(pod -> !pod.endsWith("-3")))
+            assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());
+            assertThat(Leftovers.of(cluster).exclusions()).isEqualTo(before.exclusions());
+            monitor.finishAndVerify(figures, "operator-killed").neverRed().neverDown(1, podNames(cluster));
+            assertThat(monitor.seen().restarts(pod -> !pod.endsWith("-3")))
                     .as("restarts")
                     .isEqualTo(3);
         }
@@ -81,12 +81,12 @@ class B08DisasterTest {
     @Test
     @Tag("full")
     @DisplayName("B8 operator SIGKILLed every 20 s while an upgrade, a renamed pool and fewer masters are carried out")
-    void operatorKilledWhileAllIsChanged(Spaces spaces, Operator operator, Figures figures) {
+    void operatorKilledWhileAllIsChanged(TestNamespaces namespaces, Operator operator, Figures figures) {
         Cluster cluster =
-                spaces.open("b8-all").apply(FIVE.put("/version", "8.19.21")).awaitGreen();
-        Remains before = Remains.of(cluster);
+                namespaces.open("b8-all").apply(FIVE.put("/version", "8.19.21")).awaitGreen();
+        Leftovers before = Leftovers.of(cluster);
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             try (Repeatedly kills = killing(operator)) {
                 carryOut(cluster, FIVE, LONG);
                 carryOut(cluster, Changes.renamed(FIVE, "data", "store"), LONG);
@@ -96,18 +96,18 @@ class B08DisasterTest {
                 assertThat(kills.times()).as("kills").isGreaterThan(10);
             }
 
-            assertThat(Remains.of(cluster).settings()).isEqualTo(before.settings());
-            assertThat(Remains.of(cluster).exclusions()).isEqualTo(before.exclusions());
-            witness.testify(figures, "operator-killed-all").neverRed().noMasterNewerThanData("master");
+            assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());
+            assertThat(Leftovers.of(cluster).exclusions()).isEqualTo(before.exclusions());
+            monitor.finishAndVerify(figures, "operator-killed-all").neverRed().noMasterNewerThanData("master");
         }
     }
 
     @Test
     @Tag("full")
     @DisplayName("B8 a Kubernetes node is lost with its pods, and comes back: 0 documents lost, the others untouched")
-    void nodeLost(Spaces spaces, Operator operator, LocalKubernetes local, Hosts hosts, Figures figures) {
+    void nodeLost(TestNamespaces namespaces, Operator operator, LocalKubernetes local, Hosts hosts, Figures figures) {
         local.require();
-        Cluster cluster = spaces.open("b8-node").apply(MIXED).awaitGreen();
+        Cluster cluster = namespaces.open("b8-node").apply(MIXED).awaitGreen();
         String operators = operator.pods().getFirst().getSpec().getNodeName();
         Pod victim = cluster.pods().stream()
                 .filter(p -> !p.getSpec().getNodeName().equals(operators))
@@ -119,7 +119,7 @@ class B08DisasterTest {
                 .filter(p -> !p.getSpec().getNodeName().equals(lost))
                 .forEach(p -> staying.add(Pods.name(p)));
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             local.stop(lost);
             try {
                 Waiting.until("the loss seen", Duration.ofMinutes(2), cluster::progress, () -> !cluster.isGreen());
@@ -133,38 +133,38 @@ class B08DisasterTest {
             cluster.awaitSettled(EVERY_NODE);
 
             assertThat(cluster.elastic().nodes()).hasSize(3);
-            witness.testify(figures, "node-lost").neverRed().neverRestarted(staying::contains);
+            monitor.finishAndVerify(figures, "node-lost").neverRed().neverRestarted(staying::contains);
         }
     }
 
     @Test
     @Tag("full")
     @DisplayName("B8 pods deleted at random while every node restarts: 0 documents lost, green again")
-    void podsDeleted(Spaces spaces, Figures figures) {
-        Cluster cluster = spaces.open("b8-pods").apply(MIXED).awaitGreen();
+    void podsDeleted(TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces.open("b8-pods").apply(MIXED).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
-            cluster.space().apply(MIXED.put("/update", "{restartTrigger: first}"));
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            cluster.namespace().apply(MIXED.put("/update", "{restartTrigger: first}"));
             for (int i = 0; i < PODS_TO_DELETE; i++) {
                 deleteAny(cluster);
             }
             cluster.awaitSettled(LONG);
 
             assertThat(cluster.elastic().nodes()).hasSize(3);
-            witness.testify(figures, "pods-deleted");
+            monitor.finishAndVerify(figures, "pods-deleted");
         }
     }
 
     @Test
     @Tag("full")
     @DisplayName("B8 API server restarted three times while every node restarts: 0 documents lost, green")
-    void apiServerRestarted(Spaces spaces, LocalKubernetes local, Figures figures) {
+    void apiServerRestarted(TestNamespaces namespaces, LocalKubernetes local, Figures figures) {
         local.require();
-        Cluster cluster = spaces.open("b8-api").apply(MIXED).awaitGreen();
+        Cluster cluster = namespaces.open("b8-api").apply(MIXED).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             Map<String, String> before = cluster.incarnations();
-            cluster.space().apply(MIXED.put("/update", "{restartTrigger: first}"));
+            cluster.namespace().apply(MIXED.put("/update", "{restartTrigger: first}"));
             for (int restarted = 1; restarted <= 3; restarted++) {
                 int wanted = restarted;
                 Waiting.until(
@@ -176,8 +176,8 @@ class B08DisasterTest {
             }
             cluster.awaitSettled(EVERY_NODE);
 
-            witness.testify(figures, "api-server-restarted").neverRed().neverDown(1, podNames(cluster));
-            assertThat(witness.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
+            monitor.finishAndVerify(figures, "api-server-restarted").neverRed().neverDown(1, podNames(cluster));
+            assertThat(monitor.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
         }
     }
 

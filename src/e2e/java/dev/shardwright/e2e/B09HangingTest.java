@@ -8,8 +8,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -48,37 +48,42 @@ class B09HangingTest {
     @Test
     @DisplayName(
             "B9 one Elasticsearch that accepts and never answers: ten other clusters reconciled as fast as without")
-    void tenWithoutPods(Spaces spaces, Operator operator, Hosts hosts, Figures figures) {
-        measure(spaces, operator, hosts, figures, SINGLE.putInPool("node", "podTemplate", NOWHERE), "");
+    void tenWithoutPods(TestNamespaces namespaces, Operator operator, Hosts hosts, Figures figures) {
+        measure(namespaces, operator, hosts, figures, SINGLE.putInPool("node", "podTemplate", NOWHERE), "");
     }
 
     @Test
     @Tag("full")
     @DisplayName("B9 the same with ten other clusters that run: reconciled as fast as without")
-    void tenThatRun(Spaces spaces, Operator operator, Hosts hosts, Figures figures) {
-        measure(spaces, operator, hosts, figures, SINGLE, "-running");
+    void tenThatRun(TestNamespaces namespaces, Operator operator, Hosts hosts, Figures figures) {
+        measure(namespaces, operator, hosts, figures, SINGLE, "-running");
     }
 
     private static void measure(
-            Spaces spaces, Operator operator, Hosts hosts, Figures figures, ClusterManifest other, String suffix) {
+            TestNamespaces namespaces,
+            Operator operator,
+            Hosts hosts,
+            Figures figures,
+            ClusterManifest other,
+            String suffix) {
         operator.awaitReady();
-        Space space = spaces.open("b9");
-        Cluster hanging = space.apply(SINGLE).awaitGreen();
+        TestNamespace namespace = namespaces.open("b9");
+        Cluster hanging = namespace.apply(SINGLE).awaitGreen();
         List<ClusterManifest> others = IntStream.range(0, OTHERS)
                 .mapToObj(i -> other.named("other-" + i))
                 .toList();
-        others.forEach(space::apply);
+        others.forEach(namespace::apply);
         others.forEach(m -> Waiting.until(
                 "objects of " + m.name(),
                 Cluster.FORMATION,
                 () -> "",
-                () -> space.cluster(m.name()).pods().size() == 1));
+                () -> namespace.cluster(m.name()).pods().size() == 1));
         if (!other.yaml().contains("nowhere")) {
-            others.forEach(m -> space.cluster(m.name()).awaitGreen());
+            others.forEach(m -> namespace.cluster(m.name()).awaitGreen());
         }
 
-        round(space, others, "warm-up");
-        List<Double> without = rounds(space, others, "without");
+        round(namespace, others, "warm-up");
+        List<Double> without = rounds(namespace, others, "without");
         Pod pod = hanging.pods().getFirst();
         hosts.signal(pod, Names.CONTAINER, "STOP");
         List<Double> with;
@@ -86,7 +91,7 @@ class B09HangingTest {
             Waiting.until("the hang seen", SOON, hanging::progress, () -> hanging.condition("Ready")
                     .filter(c -> "Unknown".equals(c.getStatus()))
                     .isPresent());
-            with = rounds(space, others, "with");
+            with = rounds(namespace, others, "with");
             assertThat(hanging.condition("Ready").orElseThrow().getStatus())
                     .as("it has hung all along")
                     .isEqualTo("Unknown");
@@ -104,16 +109,16 @@ class B09HangingTest {
                 .isLessThanOrEqualTo(MOST_TIMES_SLOWER);
     }
 
-    private static List<Double> rounds(Space space, List<ClusterManifest> clusters, String name) {
+    private static List<Double> rounds(TestNamespace namespace, List<ClusterManifest> clusters, String name) {
         List<Double> times = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
-            times.addAll(round(space, clusters, name + "-" + i));
+            times.addAll(round(namespace, clusters, name + "-" + i));
         }
         return times;
     }
 
     /** Edits every cluster at once; how many milliseconds each took until the Service had the new annotation. */
-    private static List<Double> round(Space space, List<ClusterManifest> clusters, String value) {
+    private static List<Double> round(TestNamespace namespace, List<ClusterManifest> clusters, String value) {
         Map<String, Long> applied = new ConcurrentHashMap<>();
         Map<String, Double> took = new ConcurrentHashMap<>();
         CountDownLatch left = new CountDownLatch(clusters.size());
@@ -132,11 +137,13 @@ class B09HangingTest {
                 // The latch tells when it came too early.
             }
         };
-        Watch watch = space.client().services().inNamespace(space.name()).watch(watcher);
+        Watch watch =
+                namespace.client().services().inNamespace(namespace.name()).watch(watcher);
         try {
             for (ClusterManifest cluster : clusters) {
                 applied.put(Names.httpService(cluster.name()), System.nanoTime());
-                space.apply(cluster.put("/http", "{service: {annotations: {%s: %s}}}".formatted(ANNOTATION, value)));
+                namespace.apply(
+                        cluster.put("/http", "{service: {annotations: {%s: %s}}}".formatted(ANNOTATION, value)));
             }
             assertThat(left.await(SOON.toSeconds(), TimeUnit.SECONDS))
                     .as("every cluster reconciled, round " + value + ": " + took)

@@ -2,16 +2,16 @@ package dev.shardwright.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -42,31 +42,34 @@ class B10OperatorUpgradeTest {
 
     @Test
     @DisplayName("B10 operator replaced by a newer build with changed scripts: 0 pod restarts")
-    void scriptsChanged(Spaces spaces, Operator operator, LocalKubernetes local, Figures figures, @TempDir Path folder)
+    void scriptsChanged(
+            TestNamespaces namespaces, Operator operator, LocalKubernetes local, Figures figures, @TempDir Path folder)
             throws IOException {
         local.require();
         operator.awaitReady();
         local.load(newer(folder), NEW_IMAGE);
-        Space space = spaces.open("b10");
-        Cluster cluster = space.apply(ClusterManifest.load("small")).awaitGreen();
+        TestNamespace namespace = namespaces.open("b10");
+        Cluster cluster = namespace.apply(ClusterManifest.load("small")).awaitGreen();
         Map<String, Long> generations = generations(cluster);
         String image = operator.image();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             operator.use(NEW_IMAGE);
             // It is at work, and its scripts are the new ones: a cluster that begins now gets them.
-            space.apply(ClusterManifest.load("single"));
-            Waiting.until("a new cluster with the new scripts", STANDING, () -> "", () -> scripts(space, "single"));
+            namespace.apply(ClusterManifest.load("single"));
+            Waiting.until("a new cluster with the new scripts", STANDING, () -> "", () -> scripts(namespace, "single"));
             Waiting.during(
                     "nothing of the old cluster changes",
                     STANDING,
                     cluster::progress,
                     () -> cluster.isSettled() && generations(cluster).equals(generations));
 
-            assertThat(scripts(space, "small"))
+            assertThat(scripts(namespace, "small"))
                     .as("the old cluster has new scripts")
                     .isFalse();
-            witness.testify(figures, "operator-upgraded").neverRed().neverRestarted(pod -> pod.startsWith("small-"));
+            monitor.finishAndVerify(figures, "operator-upgraded")
+                    .neverRed()
+                    .neverRestarted(pod -> pod.startsWith("small-"));
         } finally {
             operator.use(image);
         }
@@ -94,8 +97,8 @@ class B10OperatorUpgradeTest {
     }
 
     /** Whether what the pods of a cluster are made from has the new line. */
-    private static boolean scripts(Space space, String cluster) {
-        return space.client().apps().statefulSets().inNamespace(space.name()).list().getItems().stream()
+    private static boolean scripts(TestNamespace namespace, String cluster) {
+        return namespace.client().apps().statefulSets().inNamespace(namespace.name()).list().getItems().stream()
                 .filter(s -> s.getMetadata().getName().startsWith(cluster + "-"))
                 .map(s -> s.getSpec().getTemplate().getMetadata().getAnnotations())
                 .anyMatch(files -> files.toString().contains(NEW_LINE));

@@ -7,15 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import dev.shardwright.kubernetes.Names;
 import java.util.List;
@@ -42,16 +42,16 @@ class B12AutoscalingTest {
 
     @Test
     @DisplayName("B12 more shards than one node should hold: 1 -> 2 nodes, fewer again: 2 -> 1, no document lost")
-    void nodes(Spaces spaces, Figures figures) {
+    void nodes(TestNamespaces namespaces, Figures figures) {
         // Twenty shards of a node are enough; the disks of a host that all nodes share say nothing.
         ClusterManifest scaling = ONE.putInPool(
                 "data",
                 "autoscaling",
                 "{minReplicas: 1, maxReplicas: 2, diskPercent: 95, shardsPerNode: 20, scaleUpCooldown: 10s,"
                         + " scaleDownCooldown: 30s}");
-        Cluster cluster = spaces.open("b12-nodes").apply(scaling).awaitGreen();
+        Cluster cluster = namespaces.open("b12-nodes").apply(scaling).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.singleCopy("single"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             cluster.elastic().send("PUT", "/many", MANY_SHARDS);
             awaitDataNodes(cluster, 2);
             assertThat(events(cluster)).contains("ScaledUp");
@@ -64,7 +64,7 @@ class B12AutoscalingTest {
             assertThat(now.getMetadata().getGeneration())
                     .as("the spec is the user's")
                     .isEqualTo(1);
-            witness.testify(figures, "autoscaling")
+            monitor.finishAndVerify(figures, "autoscaling")
                     .neverRed()
                     .neverRestarted(Set.of("small-master-0", "small-data-0")::contains);
         }
@@ -72,20 +72,21 @@ class B12AutoscalingTest {
 
     @Test
     @DisplayName("B12 fuller disks than they should be: volumes grow to the bound, no pod restarts")
-    void volumes(Spaces spaces, Figures figures) {
+    void volumes(TestNamespaces namespaces, Figures figures) {
         ClusterManifest scaling = ONE.putInPool(
                 "data",
                 "autoscaling",
                 "{minReplicas: 1, maxReplicas: 1, maxStorage: 2Gi, diskPercent: 30, scaleUpCooldown: 10s}");
-        Cluster cluster = spaces.open("b12-volumes")
+        Cluster cluster = namespaces
+                .open("b12-volumes")
                 .requireGrowingVolumes()
                 .apply(scaling)
                 .awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.singleCopy("single"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             Exec.shell(
-                    cluster.space().client(),
-                    cluster.space().name(),
+                    cluster.namespace().client(),
+                    cluster.namespace().name(),
                     "small-data-0",
                     Names.CONTAINER,
                     "dd if=/dev/zero of=/usr/share/elasticsearch/data/ballast bs=1M count=400 && sync");
@@ -96,7 +97,7 @@ class B12AutoscalingTest {
             assertThat(events(cluster)).contains("StorageGrown");
             assertThat(entry(cluster))
                     .hasValueSatisfying(e -> assertThat(e.storage()).isEqualTo("2Gi"));
-            witness.testify(figures, "volumes-autoscaled").neverRed().neverRestarted(pod -> true);
+            monitor.finishAndVerify(figures, "volumes-autoscaled").neverRed().neverRestarted(pod -> true);
         }
     }
 
@@ -122,11 +123,11 @@ class B12AutoscalingTest {
 
     private static List<String> events(Cluster cluster) {
         return cluster
-                .space()
+                .namespace()
                 .client()
                 .v1()
                 .events()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .list()
                 .getItems()
                 .stream()

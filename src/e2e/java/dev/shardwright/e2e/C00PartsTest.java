@@ -13,8 +13,8 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.S3Keys;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -35,10 +35,10 @@ class C00PartsTest {
 
     @Test
     @DisplayName("C0 parts: OpenSearch keeps a snapshot in S3 and restores it; other keys are refused by name")
-    void outside(Spaces spaces) {
-        Space space = spaces.open("c0-outside");
-        S3Server s3 = S3Server.deploy(space).bucket(BUCKET);
-        Elastic api = OpenSearch.deploy(space, s3).api();
+    void outside(TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("c0-outside");
+        S3Server s3 = S3Server.deploy(namespace).bucket(BUCKET);
+        Elastic api = OpenSearch.deploy(namespace, s3).api();
 
         register(api, "s3", REPOSITORY.formatted("s3", "\"bucket\":\"backups\",\"base_path\":\"outside\""), 1);
         snapshotAndRestore(api, "s3");
@@ -60,15 +60,15 @@ class C00PartsTest {
 
     @Test
     @DisplayName("C0 parts: all nodes of a managed cluster use S3 and a shared folder, and take up rotated keys")
-    void managed(Spaces spaces, Operator operator) {
-        Space space = spaces.open("c0-managed");
-        S3Server s3 = S3Server.deploy(space).bucket(BUCKET);
-        ClusterManifest manifest = SharedFolder.in(space)
+    void managed(TestNamespaces namespaces, Operator operator) {
+        TestNamespace namespace = namespaces.open("c0-managed");
+        S3Server s3 = S3Server.deploy(namespace).bucket(BUCKET);
+        ClusterManifest manifest = SharedFolder.in(namespace)
                 .mountedBy(ClusterManifest.load("mixed"))
                 .put("/secureSettings", "[{secretName: " + KEYS + "}]");
-        space.apply(s3.keys().secret(KEYS));
-        KeystoreReload.allowed(operator.awaitReady(), space.client(), () -> {
-            Cluster cluster = space.apply(manifest).awaitGreen();
+        namespace.apply(s3.keys().secret(KEYS));
+        KeystoreReload.allowed(operator.awaitReady(), namespace.client(), () -> {
+            Cluster cluster = namespace.apply(manifest).awaitGreen();
             Elastic api = cluster.elastic();
             String repository =
                     "\"bucket\":\"%s\",\"base_path\":\"managed\",\"endpoint\":\"%s\",\"path_style_access\":true";
@@ -84,7 +84,7 @@ class C00PartsTest {
             s3.rotate();
             assertThat(api.refusal("POST", "/_snapshot/s3/_verify", null))
                     .contains("The AWS Access Key Id you provided does not exist in our records.");
-            space.apply(s3.keys().secret(KEYS));
+            namespace.apply(s3.keys().secret(KEYS));
             Waiting.until("new keys in every node", SOON, cluster::progress, () -> isVerified(api, "s3", 3));
             snapshotAndRestore(api, "s3");
             assertThat(cluster.incarnations()).isEqualTo(incarnations);

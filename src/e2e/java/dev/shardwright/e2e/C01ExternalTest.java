@@ -12,8 +12,8 @@ import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -36,17 +36,18 @@ class C01ExternalTest {
     @Test
     @DisplayName("C1 external cluster to S3: 200,000 documents in 5 indices, the operator killed at 10 random moments:"
             + " one snapshot, every document counted")
-    void onceWhateverIsKilled(Spaces spaces, Operator operator, Figures figures) throws InterruptedException {
+    void onceWhateverIsKilled(TestNamespaces namespaces, Operator operator, Figures figures)
+            throws InterruptedException {
         operator.awaitReady();
-        Space space = spaces.open("c1");
-        S3Server s3 = S3Server.deploy(space).bucket("backups");
-        OpenSearch source = OpenSearch.deploy(space, s3);
+        TestNamespace namespace = namespaces.open("c1");
+        S3Server s3 = S3Server.deploy(namespace).bucket("backups");
+        OpenSearch source = OpenSearch.deploy(namespace, s3);
         Elastic api = source.api();
         INDICES.forEach(index -> {
             api.send("PUT", "/" + index, "{\"settings\":{\"number_of_shards\":3,\"number_of_replicas\":0}}");
             api.index(index, EACH);
         });
-        Resources resources = new Resources(space);
+        Resources resources = new Resources(namespace);
 
         resources.apply("SnapshotRepository", "offsite", """
                 external: {url: "%s", flavor: OpenSearch}
@@ -81,9 +82,10 @@ class C01ExternalTest {
         assertThat(percents).as("progress between 0 and 100").hasSizeGreaterThan(2);
         assertThat(api.get("/_snapshot/offsite/_all").path("snapshots")).hasSize(1);
         assertThat(s3.objects("backups", "c1/")).anyMatch(key -> key.matches("c1/indices/.*/__.*"));
-        assertThat(space.client()
+        assertThat(namespace
+                        .client()
                         .configMaps()
-                        .inNamespace(space.name())
+                        .inNamespace(namespace.name())
                         .withName(status.countsConfigMap())
                         .require()
                         .getData()

@@ -14,8 +14,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -34,16 +34,16 @@ class C02ManagedTest {
     @Test
     @DisplayName("C2 managed cluster, shared folder: snapshot, indices deleted, restored and verified; renamed;"
             + " a document too few is a mismatch with both numbers")
-    void restoredAndVerified(Spaces spaces, Operator operator) {
+    void restoredAndVerified(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("c2");
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("mixed"));
-        Resources resources = new Resources(space);
+        TestNamespace namespace = namespaces.open("c2");
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("mixed"));
+        Resources resources = new Resources(namespace);
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: mixed}
                 fs: {location: %s/c2}
                 """.formatted(SharedFolder.PATH));
-        Cluster cluster = space.apply(manifest).awaitGreen();
+        Cluster cluster = namespace.apply(manifest).awaitGreen();
         Elastic api = cluster.elastic();
         api.send("PUT", "/logs", "{\"settings\":{\"number_of_replicas\":1,\"refresh_interval\":\"7s\"}}");
         api.index("logs", 20_000);

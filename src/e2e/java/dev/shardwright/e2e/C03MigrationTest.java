@@ -17,8 +17,8 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -42,10 +42,10 @@ class C03MigrationTest {
     @Test
     @Tag("full")
     @DisplayName("C3 migration: external to external over S3, renamed, cut over by an alias, and rolled back")
-    void outside(Spaces spaces, Operator operator) {
+    void outside(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space here = spaces.open("c3-source");
-        Space there = spaces.open("c3-target");
+        TestNamespace here = namespaces.open("c3-source");
+        TestNamespace there = namespaces.open("c3-target");
         S3Server s3 = S3Server.deploy(here).bucket("moves");
         OpenSearch source = OpenSearch.deploy(here, s3);
         OpenSearch target = OpenSearch.deploy(there, s3);
@@ -98,22 +98,22 @@ class C03MigrationTest {
     @DisplayName(
             "C3 migration: Elasticsearch 7.17 to 8.19 over a shared folder with a live writer, switched by a Service:"
                     + " no acknowledged document is missing")
-    void upwards(Spaces spaces, Operator operator, Figures figures) {
+    void upwards(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
-        Space space = spaces.open("c3");
-        SharedFolder folder = SharedFolder.in(space);
+        TestNamespace namespace = namespaces.open("c3");
+        SharedFolder folder = SharedFolder.in(namespace);
         ClusterManifest old = folder.mountedBy(ClusterManifest.load("single").named("old"));
         old.spec().put("version", "7.17.29");
-        Cluster before = space.apply(old);
+        Cluster before = namespace.apply(old);
         ClusterManifest next = folder.mountedBy(ClusterManifest.load("single").named("new"));
         next.spec().put("version", "8.19.21"); // 9 opens indices of 7.17 only for reading
-        Cluster after = space.apply(next);
+        Cluster after = namespace.apply(next);
         Elastic from = before.awaitGreen().elastic();
         Elastic to = after.awaitGreen().elastic();
         settle(from, "orders", 20_000);
         settle(from, "people", 2_000);
-        space.apply(login(space, "old"));
-        Resources resources = new Resources(space);
+        namespace.apply(login(namespace, "old"));
+        Resources resources = new Resources(namespace);
         String spec = """
                 source:
                   external:
@@ -125,18 +125,19 @@ class C03MigrationTest {
                 cutover: {move: %s, service: {name: search}}
                 """;
 
-        resources.apply("Migration", "up", spec.formatted(space.name(), SharedFolder.PATH, "Wait"));
+        resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Wait"));
         Waiting.until(
-                "the application's name", SOON, () -> resources.state(Migration.class, "up", ""), () -> leads(space)
+                "the application's name", SOON, () -> resources.state(Migration.class, "up", ""), () -> leads(namespace)
                         .startsWith("old-http"));
-        try (MovingWriter writer = new MovingWriter(() -> leads(space).startsWith("old") ? before : after, "orders")) {
+        try (MovingWriter writer =
+                new MovingWriter(() -> leads(namespace).startsWith("old") ? before : after, "orders")) {
             resources.await(Migration.class, "up", "Copied", "True", "Verified", SOON);
             int copied = writer.acknowledged();
             assertThat(copied).as("written while it was copied").isPositive();
             operator.killAndAwaitNext();
-            resources.apply("Migration", "up", spec.formatted(space.name(), SharedFolder.PATH, "Proceed"));
+            resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Proceed"));
             resources.await(Migration.class, "up", "Succeeded", "True", "Switched", SOON);
-            assertThat(leads(space)).isEqualTo("new-http." + space.name() + ".svc.cluster.local");
+            assertThat(leads(namespace)).isEqualTo("new-http." + namespace.name() + ".svc.cluster.local");
             MigrationStatus end = status(resources, "up");
             assertThat(end.catchUp().round()).as("rounds before the block").isPositive();
             long blocked = Duration.between(Instant.parse(end.blockedAt()), Instant.parse(end.switchedAt()))
@@ -159,7 +160,7 @@ class C03MigrationTest {
             figures.record("migration-live-documents", writer.acknowledged());
         }
         resources.delete(Migration.class, "up", QUICKLY);
-        assertThat(leads(space)).as("the Service stays").startsWith("new-http");
+        assertThat(leads(namespace)).as("the Service stays").startsWith("new-http");
     }
 
     private static void settle(Elastic api, String index, int documents) {
@@ -168,10 +169,11 @@ class C03MigrationTest {
     }
 
     /** Where the application's name leads to. */
-    private static String leads(Space space) {
-        return space.client()
+    private static String leads(TestNamespace namespace) {
+        return namespace
+                .client()
                 .services()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName("search")
                 .require()
                 .getSpec()
@@ -179,9 +181,9 @@ class C03MigrationTest {
     }
 
     /** What the owner of a cluster gives away: a password, the only address that it is for, and who vouches for that. */
-    private static Secret login(Space space, String cluster) {
-        Secret secret = secret(space, Names.elasticUser(cluster));
-        Secret certificates = secret(space, Names.httpCertificates(cluster));
+    private static Secret login(TestNamespace namespace, String cluster) {
+        Secret secret = secret(namespace, Names.elasticUser(cluster));
+        Secret certificates = secret(namespace, Names.httpCertificates(cluster));
         return new SecretBuilder()
                 .withNewMetadata()
                 .withName(cluster + "-login")
@@ -192,12 +194,17 @@ class C03MigrationTest {
                         "ca.crt",
                         certificates.getData().get("ca.crt")))
                 .withStringData(Map.of(
-                        "username", "elastic", "url", "https://" + cluster + "-http." + space.name() + ".svc:9200"))
+                        "username", "elastic", "url", "https://" + cluster + "-http." + namespace.name() + ".svc:9200"))
                 .build();
     }
 
-    private static Secret secret(Space space, String name) {
-        return space.client().secrets().inNamespace(space.name()).withName(name).require();
+    private static Secret secret(TestNamespace namespace, String name) {
+        return namespace
+                .client()
+                .secrets()
+                .inNamespace(namespace.name())
+                .withName(name)
+                .require();
     }
 
     private static MigrationStatus status(Resources resources, String name) {

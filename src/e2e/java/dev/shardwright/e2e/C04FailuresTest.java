@@ -8,13 +8,13 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.ElasticsearchState;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Inventory;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Keys;
 import dev.shardwright.e2e.harness.S3Server;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -43,12 +43,12 @@ class C04FailuresTest {
     private static Offsite offsite;
     private static Elastic api;
     private static Resources resources;
-    private Inventory before;
+    private ElasticsearchState before;
 
     @BeforeAll
-    static void parts(Spaces spaces, Operator operator) {
+    static void parts(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        offsite = Offsite.in(spaces.open("c4"));
+        offsite = Offsite.in(namespaces.open("c4"));
         api = offsite.api();
         resources = offsite.resources();
         api.send("PUT", "/logs", "{\"settings\":{\"number_of_shards\":3,\"number_of_replicas\":0}}");
@@ -61,12 +61,12 @@ class C04FailuresTest {
 
     @BeforeEach
     void before() {
-        before = Inventory.of(api);
+        before = ElasticsearchState.of(api);
     }
 
     @AfterEach
     void nothingIsLeftChanged() {
-        assertThat(Inventory.of(api).items()).isEqualTo(before.items());
+        assertThat(ElasticsearchState.of(api).items()).isEqualTo(before.items());
     }
 
     @Test
@@ -116,7 +116,7 @@ class C04FailuresTest {
     @Test
     @DisplayName("C4 failures: an endpoint that nobody answers at is told; Ready as soon as it is corrected")
     void unreachableEndpoint() {
-        String nowhere = "http://nowhere." + offsite.space().name() + ".svc";
+        String nowhere = "http://nowhere." + offsite.namespace().name() + ".svc";
         offsite.repository("wrong", "backups", "unreachable", ", endpoint: " + nowhere);
         assertThat(notReady("wrong", "Unreachable"))
                 .startsWith("sdk_client_exception: Received an UnknownHostException when attempting to interact with a"
@@ -287,7 +287,7 @@ class C04FailuresTest {
     }
 
     private static void secret(String name, Map<String, String> entries) {
-        offsite.space()
+        offsite.namespace()
                 .apply(new SecretBuilder()
                         .withNewMetadata()
                         .withName(name)

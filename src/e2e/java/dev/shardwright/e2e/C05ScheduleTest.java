@@ -17,8 +17,8 @@ import dev.shardwright.e2e.harness.Metrics;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -52,17 +52,17 @@ class C05ScheduleTest {
     @Test
     @DisplayName("C5 schedule each minute: of six snapshots three are kept, and rehearsed;"
             + " while later ones fail the last good one stays")
-    void keepsWhatIsAskedForAndAlwaysAGoodOne(Spaces spaces, Operator operator) {
+    void keepsWhatIsAskedForAndAlwaysAGoodOne(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("c5");
-        resources = new Resources(space);
-        metrics = new Metrics(space, operator);
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
+        TestNamespace namespace = namespaces.open("c5");
+        resources = new Resources(namespace);
+        metrics = new Metrics(namespace, operator);
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
                 fs: {location: %s/c5}
                 """.formatted(SharedFolder.PATH));
-        api = space.apply(manifest).awaitGreen().elastic();
+        api = namespace.apply(manifest).awaitGreen().elastic();
         index("logs", DOCUMENTS - 500);
         index("orders", 500);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);

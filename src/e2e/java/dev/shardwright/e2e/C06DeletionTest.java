@@ -9,8 +9,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
@@ -48,25 +48,26 @@ class C06DeletionTest {
     @ParameterizedTest(name = "C6 deletion in any order: {0}")
     @MethodSource("otherOrders")
     void noFinalizerHangsInOtherOrders(
-            List<Class<? extends CustomResource<?, ?>>> order, Spaces spaces, Operator operator) {
-        noFinalizerHangs(order, spaces, operator);
+            List<Class<? extends CustomResource<?, ?>>> order, TestNamespaces namespaces, Operator operator) {
+        noFinalizerHangs(order, namespaces, operator);
     }
 
     @ParameterizedTest(name = "C6 deletion in any order: {0}; none: the namespace")
     @MethodSource("orders")
-    void noFinalizerHangs(List<Class<? extends CustomResource<?, ?>>> order, Spaces spaces, Operator operator) {
+    void noFinalizerHangs(
+            List<Class<? extends CustomResource<?, ?>>> order, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("c6");
-        ClusterManifest manifest =
-                SharedFolder.in(space).mountedBy(ClusterManifest.load("single").named("es"));
-        Resources resources = new Resources(space);
+        TestNamespace namespace = namespaces.open("c6");
+        ClusterManifest manifest = SharedFolder.in(namespace)
+                .mountedBy(ClusterManifest.load("single").named("es"));
+        Resources resources = new Resources(namespace);
         resources.apply("SnapshotRepository", "es", """
                 clusterRef: {name: es}
                 fs: {location: %s/c6}
                 deletionPolicy: Deregister
                 settings: {max_restore_bytes_per_sec: 20kb}
                 """.formatted(SharedFolder.PATH));
-        space.apply(manifest).awaitGreen().elastic().index("logs", 20_000);
+        namespace.apply(manifest).awaitGreen().elastic().index("logs", 20_000);
         resources.apply("Snapshot", "es", "repositoryRef: {name: es}\ndeletionPolicy: Delete\n");
         resources.await(Snapshot.class, "es", "Succeeded", "True", "Completed", SOON);
         resources.apply("Restore", "es", """
@@ -76,7 +77,7 @@ class C06DeletionTest {
         resources.await(Restore.class, "es", "Succeeded", "Unknown", "Restoring", SOON);
 
         if (order.isEmpty()) {
-            space.client().namespaces().withName(space.name()).delete();
+            namespace.client().namespaces().withName(namespace.name()).delete();
             // Kubernetes takes the pods first, and marks the rest when they have gone.
             KINDS.forEach(kind -> {
                 Waiting.until(

@@ -13,8 +13,8 @@ import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -46,16 +46,16 @@ class C07SpeedTest {
 
     @Test
     @DisplayName("C7 restoring 200,000 documents: at most 1.1 times as long as by hand, polling and counting included")
-    void asFastAsByHand(Spaces spaces, Operator operator, Figures figures) {
+    void asFastAsByHand(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
-        Space space = spaces.open("c7");
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
-        Resources resources = new Resources(space);
+        TestNamespace namespace = namespaces.open("c7");
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
+        Resources resources = new Resources(namespace);
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
                 fs: {location: %s/c7}
                 """.formatted(SharedFolder.PATH));
-        Elastic api = space.apply(manifest).awaitGreen().elastic();
+        Elastic api = namespace.apply(manifest).awaitGreen().elastic();
         fill(api, INDICES.getFirst());
         copy(api, INDICES.getFirst(), INDICES.subList(1, INDICES.size()));
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);

@@ -19,8 +19,8 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -55,16 +55,16 @@ class C08ManagedS3Test {
     @Test
     @DisplayName("C8 managed clusters and S3: keys into every keystore, scheduled snapshots, restored and verified on a"
             + " second cluster that only reads, and rotated keys without a restart")
-    void fromOneClusterToAnother(Spaces spaces, Operator operator) {
-        Space space = spaces.open("c8");
-        resources = new Resources(space);
-        s3 = S3Server.deploy(space).bucket(BUCKET);
-        space.apply(s3.keys().credentials(KEYS));
-        KeystoreReload.allowed(operator.awaitReady(), space.client(), () -> {
+    void fromOneClusterToAnother(TestNamespaces namespaces, Operator operator) {
+        TestNamespace namespace = namespaces.open("c8");
+        resources = new Resources(namespace);
+        s3 = S3Server.deploy(namespace).bucket(BUCKET);
+        namespace.apply(s3.keys().credentials(KEYS));
+        KeystoreReload.allowed(operator.awaitReady(), namespace.client(), () -> {
             resources.apply("SnapshotRepository", WRITER, repository("mixed", false));
             resources.apply("SnapshotRepository", READER, repository("single", true));
-            writing = space.apply(ClusterManifest.load("mixed"));
-            reading = space.apply(ClusterManifest.load("single"));
+            writing = namespace.apply(ClusterManifest.load("mixed"));
+            reading = namespace.apply(ClusterManifest.load("single"));
             writing.awaitGreen().elastic().index("logs", 6_000);
             writing.elastic().index("orders", 2_000);
             reading.awaitGreen();
@@ -76,7 +76,7 @@ class C08ManagedS3Test {
 
             String scheduled = scheduledSnapshot();
             restoredElsewhere(scheduled);
-            keysRotated(space);
+            keysRotated(namespace);
         });
     }
 
@@ -143,7 +143,7 @@ class C08ManagedS3Test {
                 .contains("readonly");
     }
 
-    private void keysRotated(Space space) {
+    private void keysRotated(TestNamespace namespace) {
         Map<String, String> writers = writing.incarnations();
         Map<String, String> readers = reading.incarnations();
         s3.rotate();
@@ -152,7 +152,7 @@ class C08ManagedS3Test {
         String writerProof = status(WRITER).verifiedAt();
         String readerProof = status(READER).verifiedAt();
 
-        space.apply(s3.keys().credentials(KEYS));
+        namespace.apply(s3.keys().credentials(KEYS));
         awaitNewProof(WRITER, writerProof);
         awaitNewProof(READER, readerProof);
         assertThat(accessKeys(writing, WRITER)).containsExactly(s3.keys().access());
@@ -181,11 +181,11 @@ class C08ManagedS3Test {
 
     /** The names of the keys of an S3 client in the keystores of all nodes of a cluster. */
     private static Set<String> accessKeys(Cluster cluster, String client) {
-        Space space = cluster.space();
+        TestNamespace namespace = cluster.namespace();
         return cluster.pods().stream()
                 .map(pod -> Exec.shell(
-                        space.client(),
-                        space.name(),
+                        namespace.client(),
+                        namespace.name(),
                         Pods.name(pod),
                         Names.CONTAINER,
                         KEYSTORE + " show s3.client.%s.access_key".formatted(client)))

@@ -12,8 +12,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,19 +30,19 @@ class C09RealIndicesTest {
     private static final Duration FORMATION = Duration.ofMinutes(8);
 
     private static SharedFolder folder;
-    private static Space space;
+    private static TestNamespace namespace;
     private static Resources resources;
     private static Elastic api;
 
     @BeforeAll
-    static void cluster(Spaces spaces, Operator operator) {
+    static void cluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        space = spaces.open("c9");
-        folder = SharedFolder.in(space);
-        resources = new Resources(space);
+        namespace = namespaces.open("c9");
+        folder = SharedFolder.in(namespace);
+        resources = new Resources(namespace);
         ClusterManifest hot = folder.mountedBy(ClusterManifest.load("single").named("es"))
                 .with(m -> m.spec().withObject("/config").put("node.attr.temp", "hot"));
-        api = space.apply(hot).awaitGreen().elastic();
+        api = namespace.apply(hot).awaitGreen().elastic();
         repository("backups", "es", false);
     }
 
@@ -132,8 +132,8 @@ class C09RealIndicesTest {
         api.index("u15", 10);
         resources.apply("Snapshot", "u15", "repositoryRef: {name: backups}\nindices: [u15]\n");
         resources.await(Snapshot.class, "u15", "Succeeded", "True", "Completed", SOON);
-        Elastic plain = space.apply(
-                        folder.mountedBy(ClusterManifest.load("single").named("plain")))
+        Elastic plain = namespace
+                .apply(folder.mountedBy(ClusterManifest.load("single").named("plain")))
                 .awaitGreen()
                 .elastic();
         repository("reader", "plain", true);

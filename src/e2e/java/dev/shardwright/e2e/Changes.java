@@ -22,7 +22,7 @@ final class Changes {
     /** Applies it and waits until it is carried out. */
     static void carryOut(Cluster cluster, ClusterManifest wanted, Duration atMost) {
         long began = System.nanoTime();
-        cluster.space().apply(wanted);
+        cluster.namespace().apply(wanted);
         cluster.awaitSettled(atMost);
         Console.say("  carried out in %d s: %s"
                 .formatted(Duration.ofNanos(System.nanoTime() - began).toSeconds(), podNames(cluster)));

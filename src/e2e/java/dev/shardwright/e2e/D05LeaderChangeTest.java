@@ -12,8 +12,8 @@ import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Repeatedly;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.Requests.Request;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -53,24 +53,25 @@ class D05LeaderChangeTest {
 
     @Test
     @DisplayName("D5 leader stopped five times under edits: the other works within 3 s, and never both")
-    void cleanStop(KubernetesClient client, Spaces spaces, Operator operator, AuditLog audit, Figures figures) {
-        change(spaces, operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
+    void cleanStop(
+            KubernetesClient client, TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
+        change(namespaces, operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
                 .resource(leader)
                 .delete());
     }
 
     @Test
     @DisplayName("D5 leader killed five times under edits: the other works when the lease has ended, and never both")
-    void kill(Spaces spaces, Operator operator, AuditLog audit, Figures figures) {
-        change(spaces, operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
+    void kill(TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
+        change(namespaces, operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
     }
 
     /** The lease is still in the name of the pod when its container starts again. */
     @Test
     @DisplayName("D5 leader's container killed under edits: who works next has taken the lease, also in the same pod")
-    void crash(Spaces spaces, Operator operator, AuditLog audit) {
+    void crash(TestNamespaces namespaces, Operator operator, AuditLog audit) {
         audit.require();
-        underEdits(spaces, operator, () -> {
+        underEdits(namespaces, operator, () -> {
             String old = Pods.name(leaderAtWork(operator, audit, Instant.now()));
             operator.crash();
             Instant dead = Instant.now();
@@ -97,7 +98,7 @@ class D05LeaderChangeTest {
     }
 
     private static void change(
-            Spaces spaces,
+            TestNamespaces namespaces,
             Operator operator,
             AuditLog audit,
             Figures figures,
@@ -106,7 +107,7 @@ class D05LeaderChangeTest {
             Consumer<Pod> end) {
         audit.require();
         List<Double> seconds = new ArrayList<>();
-        underEdits(spaces, operator, () -> {
+        underEdits(namespaces, operator, () -> {
             for (int i = 0; i < CHANGES; i++) {
                 seconds.add(one(operator, audit, end));
             }
@@ -116,14 +117,14 @@ class D05LeaderChangeTest {
                 .isLessThanOrEqualTo(atMost.toMillis() / 1000.0));
     }
 
-    private static void underEdits(Spaces spaces, Operator operator, Runnable changes) {
+    private static void underEdits(TestNamespaces namespaces, Operator operator, Runnable changes) {
         operator.scale(2);
-        Space space = spaces.open("d5");
-        IntStream.range(0, CLUSTERS).forEach(i -> space.apply(SINGLE.named("es-" + i)));
+        TestNamespace namespace = namespaces.open("d5");
+        IntStream.range(0, CLUSTERS).forEach(i -> namespace.apply(SINGLE.named("es-" + i)));
         AtomicInteger round = new AtomicInteger();
         Runnable edit = () -> {
             int i = round.incrementAndGet();
-            space.apply(SINGLE.named("es-" + i % CLUSTERS)
+            namespace.apply(SINGLE.named("es-" + i % CLUSTERS)
                     .put("/http", "{service: {annotations: {%s: \"%d\"}}}".formatted(ROUND, i)));
         };
         try (Repeatedly edits = Repeatedly.every("edits", BETWEEN_EDITS, edit)) {

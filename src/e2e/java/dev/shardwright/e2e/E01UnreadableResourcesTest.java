@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.util.Map;
@@ -23,44 +23,46 @@ class E01UnreadableResourcesTest {
     @Test
     @DisplayName(
             "E1 a null and a deeply nested value: other clusters are reconciled, also by an operator that starts later")
-    void operatorGoesOn(Spaces spaces, Operator operator) {
-        Space space = spaces.open("e1");
-        operator.exclusively(() -> survives(space, operator));
+    void operatorGoesOn(TestNamespaces namespaces, Operator operator) {
+        TestNamespace namespace = namespaces.open("e1");
+        operator.exclusively(() -> survives(namespace, operator));
 
         operator.killAndAwaitNext();
 
-        isReconciled(space, "later");
+        isReconciled(namespace, "later");
     }
 
-    private static void survives(Space space, Operator operator) {
+    private static void survives(TestNamespace namespace, Operator operator) {
         Map<String, Integer> restarts = restarts(operator);
 
         create(
-                space,
+                namespace,
                 "restores",
                 "Restore",
                 "{\"snapshotRef\":{\"name\":\"x\"},\"indexSettings\":{\"refresh_interval\":null}}");
-        create(space, "elasticclusters", "ElasticCluster", """
+        create(namespace, "elasticclusters", "ElasticCluster", """
                 {"version":"9.5.3","nodePools":[{"name":"n","replicas":1,"roles":["master","data"],
-                "storage":{"size":"1Gi"}}],"config":%s1%s}""".formatted("{\"a\":".repeat(LEVELS), "}".repeat(LEVELS)));
+                "storage":{"size":"1Gi"}}],"config":%s1%s}""".formatted(
+                        "{\"a\":".repeat(LEVELS), "}".repeat(LEVELS)));
 
-        isReconciled(space, "after");
+        isReconciled(namespace, "after");
         assertThat(restarts(operator)).isEqualTo(restarts);
     }
 
-    private static void isReconciled(Space space, String name) {
-        space.apply(ClusterManifest.load("single").named(name));
+    private static void isReconciled(TestNamespace namespace, String name) {
+        namespace.apply(ClusterManifest.load("single").named(name));
         Waiting.until(
                 name + " has its StatefulSet",
                 Duration.ofMinutes(1),
-                space.cluster(name)::progress,
-                () -> !space.cluster(name).statefulSets().isEmpty());
+                namespace.cluster(name)::progress,
+                () -> !namespace.cluster(name).statefulSets().isEmpty());
     }
 
-    private static void create(Space space, String plural, String kind, String spec) {
-        space.client()
+    private static void create(TestNamespace namespace, String plural, String kind, String spec) {
+        namespace
+                .client()
                 .raw(
-                        "/apis/shardwright.dev/v1alpha1/namespaces/" + space.name() + "/" + plural,
+                        "/apis/shardwright.dev/v1alpha1/namespaces/" + namespace.name() + "/" + plural,
                         "POST",
                         "{\"apiVersion\":\"shardwright.dev/v1alpha1\",\"kind\":\"%s\",\"metadata\":{\"name\":\"odd\"},\"spec\":%s}"
                                 .formatted(kind, spec));

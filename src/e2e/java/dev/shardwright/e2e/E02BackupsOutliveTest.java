@@ -14,8 +14,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
@@ -40,16 +40,16 @@ class E02BackupsOutliveTest {
     @Test
     @DisplayName("E2, E9 all resources around snapshots are deleted: scheduled snapshots stay in their repository,"
             + " and a repository that was registered by hand stays as it was")
-    void deletedResourcesLeaveBackupsAndRepositoriesOfOthers(Spaces spaces, Operator operator) {
+    void deletedResourcesLeaveBackupsAndRepositoriesOfOthers(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("e2");
-        Resources resources = new Resources(space);
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
+        TestNamespace namespace = namespaces.open("e2");
+        Resources resources = new Resources(namespace);
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
                 fs: {location: %s/e2}
                 """.formatted(SharedFolder.PATH));
-        Elastic api = space.apply(manifest).awaitGreen().elastic();
+        Elastic api = namespace.apply(manifest).awaitGreen().elastic();
         api.index("orders", 500);
         api.send("PUT", "/_snapshot/by-hand", BY_HAND);
         api.send("PUT", "/_snapshot/by-hand/mine?wait_for_completion=true", "{\"indices\":\"orders\"}");
@@ -75,8 +75,8 @@ class E02BackupsOutliveTest {
                 .name();
         String snapshot = resources.get(Snapshot.class, taken).getStatus().snapshot();
 
-        KINDS.forEach(
-                kind -> space.client().resources(kind).inNamespace(space.name()).delete());
+        KINDS.forEach(kind ->
+                namespace.client().resources(kind).inNamespace(namespace.name()).delete());
         Waiting.until("everything gone", PROMISED, () -> left(resources), () -> left(resources)
                 .equals("0 left"));
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
@@ -27,10 +27,10 @@ class E07OverridesTest {
 
     @Test
     @DisplayName("E7 envFrom with cluster.name: the node does not start and says why, and starts when it is taken out")
-    void envFrom(Spaces spaces) {
-        Space space = spaces.open("e7");
-        space.apply(VARIABLES.formatted(", cluster.name: docker-cluster"));
-        Cluster cluster = space.apply(SINGLE.putInPool(
+    void envFrom(TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("e7");
+        namespace.apply(VARIABLES.formatted(", cluster.name: docker-cluster"));
+        Cluster cluster = namespace.apply(SINGLE.putInPool(
                 "node",
                 "podTemplate",
                 "spec: {containers: [{name: elasticsearch, envFrom: [{configMapRef: {name: variables}}]}]}"));
@@ -39,25 +39,25 @@ class E07OverridesTest {
                 .contains("envFrom", "cluster.name")
                 .doesNotContain("TIER");
 
-        space.apply(VARIABLES.formatted(""));
+        namespace.apply(VARIABLES.formatted(""));
         cluster.awaitGreen();
     }
 
     @Test
     @Tag("full")
     @DisplayName("E7 TLS of the HTTP port is switched off while the cluster hibernates")
-    void tls(Spaces spaces) {
-        Space space = spaces.open("e7");
-        Cluster cluster = space.apply(SINGLE).awaitGreen();
+    void tls(TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("e7");
+        Cluster cluster = namespace.apply(SINGLE).awaitGreen();
         String uuid = cluster.uuid();
 
-        space.apply(SINGLE.put("/hibernate", "true"));
+        namespace.apply(SINGLE.put("/hibernate", "true"));
         Waiting.until("no node runs", Duration.ofMinutes(4), cluster::progress, () -> cluster.condition("Ready")
                 .filter(c -> c.getReason().equals("Hibernated"))
                 .isPresent());
         ClusterManifest plain = SINGLE.put("/http", "tls: {disabled: true}");
-        space.apply(plain.put("/hibernate", "true"));
-        space.apply(plain);
+        namespace.apply(plain.put("/hibernate", "true"));
+        namespace.apply(plain);
 
         cluster.awaitGreen();
         assertThat(cluster.uuid()).isEqualTo(uuid);

@@ -12,8 +12,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import java.time.Duration;
@@ -33,36 +33,37 @@ class E10RestoreTest {
     @Test
     @DisplayName("E10 restores: deleted in the foreground, a Restore puts settings back; partial snapshots are"
             + " restored")
-    void nothingIsLeftHalfDone(Spaces spaces, Operator operator) {
+    void nothingIsLeftHalfDone(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("e10");
-        ClusterManifest manifest =
-                SharedFolder.in(space).mountedBy(ClusterManifest.load("single").named("es"));
-        Resources resources = new Resources(space);
+        TestNamespace namespace = namespaces.open("e10");
+        ClusterManifest manifest = SharedFolder.in(namespace)
+                .mountedBy(ClusterManifest.load("single").named("es"));
+        Resources resources = new Resources(namespace);
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: es}
                 fs: {location: %s/e10}
                 settings: {max_restore_bytes_per_sec: 20kb}
                 """.formatted(SharedFolder.PATH));
-        Elastic api = space.apply(manifest).awaitGreen().elastic();
+        Elastic api = namespace.apply(manifest).awaitGreen().elastic();
         api.index("logs", 20_000);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
 
-        deletedInTheForeground(space, resources, api);
+        deletedInTheForeground(namespace, resources, api);
         partial(resources, api);
     }
 
     /** As Argo CD deletes: what a resource owns goes first. */
-    private static void deletedInTheForeground(Space space, Resources resources, Elastic api) {
+    private static void deletedInTheForeground(TestNamespace namespace, Resources resources, Elastic api) {
         resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\n");
         resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
         resources.apply("Restore", "pruned", "snapshotRef: {name: good}\n" + RENAMED.formatted("copy"));
         resources.await(Restore.class, "pruned", "Succeeded", "Unknown", "Restoring", SOON);
         Waiting.until("settings changed", SOON, () -> settings(api, "copy-logs"), () -> settings(api, "copy-logs")
                 .equals("0 -1"));
-        space.client()
+        namespace
+                .client()
                 .resources(Restore.class)
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName("pruned")
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();

@@ -7,8 +7,8 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,21 +22,26 @@ import org.junit.jupiter.api.parallel.Isolated;
 class E11NamespacedTest {
     @Test
     @DisplayName("E11 rights: an operator of one namespace, without any ClusterRole, runs a green cluster")
-    void oneNamespace(Spaces spaces, Operator operator) {
+    void oneNamespace(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         String manifests = Command.run("kubectl", "kustomize", "deploy/namespaced")
                 .replaceAll("image: ghcr.io/shardwright/.*", "image: " + operator.image());
         assertThat(manifests).doesNotContain("ClusterRole");
-        Space space = spaces.open("e11");
+        TestNamespace namespace = namespaces.open("e11");
         operator.scale(0); // it watches all namespaces: no two operators for one cluster
         try {
-            space.apply(manifests);
-            Cluster cluster = space.apply(ClusterManifest.load("single")).awaitGreen();
+            namespace.apply(manifests);
+            Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();
             assertThat(cluster.elastic().nodes()).hasSize(1);
         } finally {
-            space.client().apps().deployments().inNamespace(space.name()).delete();
+            namespace
+                    .client()
+                    .apps()
+                    .deployments()
+                    .inNamespace(namespace.name())
+                    .delete();
             operator.scale(1);
         }
-        space.close();
+        namespace.close();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -26,19 +26,19 @@ class E12MastersLostTest {
     @Test
     @DisplayName(
             "E12 cluster deleted, applied with its master pool renamed: Stalled; renamed back: green with the data")
-    void renamedOverKeptVolumes(Spaces spaces) {
-        Cluster cluster = spaces.open("e12").apply(THREE).awaitGreen();
+    void renamedOverKeptVolumes(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("e12").apply(THREE).awaitGreen();
         String uuid = cluster.uuid();
         cluster.elastic().index("kept", DOCUMENTS);
         cluster.delete();
 
-        cluster.space().apply(Changes.renamed(THREE, "node", "other"));
+        cluster.namespace().apply(Changes.renamed(THREE, "node", "other"));
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(1));
         assertThat(stalled.getReason()).isEqualTo("CannotElectMaster");
         assertThat(stalled.getMessage()).contains("data-mixed-node-0, data-mixed-node-1, data-mixed-node-2");
         assertThat(cluster.claims()).as("no new volumes").hasSize(3);
 
-        cluster.space().apply(THREE);
+        cluster.namespace().apply(THREE);
         cluster.awaitGreen();
         assertThat(cluster.uuid()).isEqualTo(uuid);
         assertThat(cluster.elastic().count("kept")).isEqualTo(DOCUMENTS);
@@ -46,13 +46,13 @@ class E12MastersLostTest {
 
     @Test
     @DisplayName("E12 two of three masters lose their volumes: Stalled names them, and the new ones get no identity")
-    void majorityLost(Spaces spaces) {
-        Cluster cluster = spaces.open("e12-lost").apply(THREE).awaitGreen();
+    void majorityLost(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("e12-lost").apply(THREE).awaitGreen();
         List<String> lost = List.of("mixed-node-1", "mixed-node-2");
-        lost.forEach(node -> cluster.space()
+        lost.forEach(node -> cluster.namespace()
                 .client()
                 .persistentVolumeClaims()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withName("data-" + node)
                 .delete());
         lost.forEach(cluster::deletePod);

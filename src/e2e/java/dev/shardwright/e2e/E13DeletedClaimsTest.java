@@ -7,7 +7,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -27,17 +27,17 @@ class E13DeletedClaimsTest {
     @Tag("full")
     @DisplayName(
             "E13 all volume claims deleted: the only copies are kept, then each node gets a new volume, nothing lost")
-    void allClaims(Spaces spaces) {
-        Cluster cluster = spaces.open("e13").apply(THREE).awaitGreen();
+    void allClaims(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("e13").apply(THREE).awaitGreen();
         Elastic elastic = cluster.elastic();
         elastic.send("PUT", "/single", "{\"settings\": {\"number_of_shards\": 3, \"number_of_replicas\": 0}}");
         elastic.index("single", DOCUMENTS);
         elastic.index("copied", DOCUMENTS);
         String uuid = cluster.uuid();
-        cluster.space()
+        cluster.namespace()
                 .client()
                 .persistentVolumeClaims()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .delete();
 
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(2));

@@ -9,7 +9,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -53,41 +53,41 @@ class F01CompanyPoliciesTest {
 
     @Test
     @DisplayName("F1 U4 a wrong key in the container elasticsearch beside a running helper: corrected -> green")
-    void wrongKeyBesideAHelper(Spaces spaces) {
-        var space = spaces.open("f1-u4a");
-        space.apply("""
+    void wrongKeyBesideAHelper(TestNamespaces namespaces) {
+        var namespace = namespaces.open("f1-u4a");
+        namespace.apply("""
                 apiVersion: v1
                 kind: Secret
                 metadata: {name: ldap}
                 stringData: {password: x}
                 """);
-        Cluster cluster = space.apply(withHelper(SINGLE, IMAGE, password("pasword")));
+        Cluster cluster = namespace.apply(withHelper(SINGLE, IMAGE, password("pasword")));
         cluster.awaitPlan("the wrong key", TRIAL, p -> "Failing".equals(p.state()));
 
-        space.apply(withHelper(SINGLE, IMAGE, password("password")));
+        namespace.apply(withHelper(SINGLE, IMAGE, password("password")));
 
         cluster.awaitGreen();
     }
 
     @Test
     @DisplayName("F1 U4 a helper without an image: the cluster is seen, and the corrected spec is rolled out")
-    void helperWithoutImage(Spaces spaces) {
-        Cluster cluster = spaces.open("f1-u4b").apply(withHelper(SINGLE, "registry.invalid/help:1", ""));
+    void helperWithoutImage(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("f1-u4b").apply(withHelper(SINGLE, "registry.invalid/help:1", ""));
         cluster.awaitPlan("the helper", TRIAL, p -> "Unready".equals(p.state()));
         assertThat(cluster.condition("Stalled"))
                 .hasValueSatisfying(c -> assertThat(c.getMessage()).contains("container help"));
 
-        cluster.space().apply(withHelper(SINGLE, IMAGE, ""));
+        cluster.namespace().apply(withHelper(SINGLE, IMAGE, ""));
 
         cluster.awaitGreen();
     }
 
     @Test
     @DisplayName("F1 U5 a hot pool of 3 shrinks to 2 although its index is tied to an attribute of one's own")
-    void hotPoolShrinks(Spaces spaces) {
+    void hotPoolShrinks(TestNamespaces namespaces) {
         String pool = MIXED.pools().get(0).get("name").asText();
         ClusterManifest hot = MIXED.putInPool(pool, "config", "{node.attr.temp: hot}");
-        Cluster cluster = spaces.open("f1-u5").apply(hot).awaitGreen();
+        Cluster cluster = namespaces.open("f1-u5").apply(hot).awaitGreen();
         cluster.elastic()
                 .send(
                         "PUT",
@@ -102,11 +102,11 @@ class F01CompanyPoliciesTest {
 
     @Test
     @DisplayName("F1 U10 U19 new labels and names of the certificate reach a running cluster without a restart")
-    void labelsAndNames(Spaces spaces) {
-        Cluster cluster = spaces.open("f1-u19").apply(SINGLE).awaitGreen();
+    void labelsAndNames(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("f1-u19").apply(SINGLE).awaitGreen();
         Map<String, String> before = cluster.incarnations();
 
-        cluster.space()
+        cluster.namespace()
                 .apply(SINGLE.put("/metadata", "{labels: {team: search}}")
                         .put("/http", "{tls: {subjectAltNames: [search.example.org]}}"));
 
@@ -126,10 +126,10 @@ class F01CompanyPoliciesTest {
     }
 
     private static CertificateInfo certificate(Cluster cluster) {
-        String encoded = cluster.space()
+        String encoded = cluster.namespace()
                 .client()
                 .secrets()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withName(Names.httpCertificates(cluster.name()))
                 .require()
                 .getData()

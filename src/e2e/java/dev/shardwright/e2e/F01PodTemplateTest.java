@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,14 +34,14 @@ class F01PodTemplateTest {
 
     @Test
     @DisplayName("F1 U7, U8 unknown plugin: the status names it; corrected: a green node with the plugins of the image")
-    void broughtManifest(Spaces spaces) {
-        Space space = spaces.open("f1");
-        Cluster cluster = space.apply(BROUGHT.put("/plugins", "[" + IN_THE_IMAGE + ", no-such-plugin]"));
+    void broughtManifest(TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("f1");
+        Cluster cluster = namespace.apply(BROUGHT.put("/plugins", "[" + IN_THE_IMAGE + ", no-such-plugin]"));
 
         assertThat(cluster.await("Stalled", "True", Duration.ofMinutes(4)).getMessage())
                 .contains("plugin no-such-plugin could not be installed", "spec.plugins");
 
-        space.apply(BROUGHT.put("/plugins", "[" + IN_THE_IMAGE + "]"));
+        namespace.apply(BROUGHT.put("/plugins", "[" + IN_THE_IMAGE + "]"));
         cluster.awaitGreen();
         assertThat(cluster.elastic().get("/_cat/plugins?format=json").toString())
                 .contains(IN_THE_IMAGE);

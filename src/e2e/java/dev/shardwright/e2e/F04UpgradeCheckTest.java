@@ -6,14 +6,14 @@ import static dev.shardwright.e2e.Changes.carryOut;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -40,28 +40,28 @@ class F04UpgradeCheckTest {
     @DisplayName(
             "F4 7.17 -> 8.19 -> 9.5: an old index holds the upgrade before any node is touched, the message says the way"
                     + " out, 0 documents lost")
-    void fromTheOldestToTheNewest(Spaces spaces, Operator operator, Figures figures) {
+    void fromTheOldestToTheNewest(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
-        Cluster cluster = spaces.open("f4").apply(at(OLDEST)).awaitGreen();
+        Cluster cluster = namespaces.open("f4").apply(at(OLDEST)).awaitGreen();
         cluster.elastic().index(ANCIENT, DOCUMENTS);
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("early"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("early"))) {
             carryOut(cluster, at(BETWEEN), EVERY_NODE);
-            witness.testify(figures, "upgrade-7-to-8").neverRed().neverDown(1, podNames(cluster));
+            monitor.finishAndVerify(figures, "upgrade-7-to-8").neverRed().neverDown(1, podNames(cluster));
         }
 
         aRequestedCheckNamesWhatIsInTheWay(cluster);
         theUpgradeIsHeld(cluster);
         withoutTheCheckTheFirstNodeSaysItAndTheWayBackIsOpen(cluster);
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.replicated("late"))) {
-            cluster.space().apply(at(NEWEST));
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("late"))) {
+            cluster.namespace().apply(at(NEWEST));
             cluster.elastic().send("PUT", "/" + ANCIENT + "/_block/write", null);
             cluster.elastic().send("PUT", "/early/_block/write", null);
             Waiting.until("upgraded", EVERY_NODE, cluster::progress, () -> cluster.status()
                     .filter(status -> NEWEST.equals(status.version()))
                     .isPresent());
             cluster.awaitSettled(A_FEW_NODES);
-            witness.testify(figures, "upgrade-8-to-9").neverRed().neverDown(1, podNames(cluster));
+            monitor.finishAndVerify(figures, "upgrade-8-to-9").neverRed().neverDown(1, podNames(cluster));
         }
         assertThat(cluster.elastic().count(ANCIENT)).isEqualTo(DOCUMENTS);
     }
@@ -72,7 +72,7 @@ class F04UpgradeCheckTest {
 
     private static void aRequestedCheckNamesWhatIsInTheWay(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
-        cluster.space().apply(at(BETWEEN).put("/update", "{check: " + NEWEST + "}"));
+        cluster.namespace().apply(at(BETWEEN).put("/update", "{check: " + NEWEST + "}"));
         Condition found = cluster.await("Upgradeable", "False", SOON);
         assertThat(found.getMessage()).contains(NEWEST, ANCIENT, "early", "PUT /<index>/_block/write");
         assertThat(cluster.is("Stalled")).isFalse();
@@ -81,7 +81,7 @@ class F04UpgradeCheckTest {
 
     private static void theUpgradeIsHeld(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
-        cluster.space().apply(at(NEWEST));
+        cluster.namespace().apply(at(NEWEST));
         Condition stalled = cluster.await("Stalled", "True", SOON);
         assertThat(stalled.getReason()).isEqualTo("UpgradeBlocked");
         assertThat(stalled.getMessage()).contains(NEWEST, ANCIENT, "PUT /<index>/_block/write");
@@ -93,7 +93,7 @@ class F04UpgradeCheckTest {
     }
 
     private static void withoutTheCheckTheFirstNodeSaysItAndTheWayBackIsOpen(Cluster cluster) {
-        cluster.space().apply(at(NEWEST).put("/update", "{ignoreRules: [UpgradeBlocked]}"));
+        cluster.namespace().apply(at(NEWEST).put("/update", "{ignoreRules: [UpgradeBlocked]}"));
         Waiting.until("the node's own error", A_FEW_NODES, cluster::progress, () -> cluster.condition("Stalled")
                 .filter(c -> c.getReason().equals("NodesFailing"))
                 .filter(c -> c.getMessage().contains("must be marked as read-only"))

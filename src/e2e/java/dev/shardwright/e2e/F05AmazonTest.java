@@ -13,8 +13,8 @@ import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
@@ -36,12 +36,12 @@ class F05AmazonTest {
 
     @Test
     @DisplayName("F5 Amazon: the guide from the first command to the last, with signed requests")
-    void guide(Spaces spaces, Operator operator) {
+    void guide(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space here = spaces.open("f5-source");
+        TestNamespace here = namespaces.open("f5-source");
         S3Server s3 = S3Server.deploy(here).bucket("migration");
         Elastic source = OpenSearch.deploy(here, s3).api();
-        OpenSearch target = OpenSearch.deploy(spaces.open("f5-target"), s3);
+        OpenSearch target = OpenSearch.deploy(namespaces.open("f5-target"), s3);
         AmazonFront domain = AmazonFront.deploy(here);
         source.index("logs-1", 2_000);
         source.index("orders", 1_000);
@@ -94,21 +94,21 @@ class F05AmazonTest {
 
     @Test
     @DisplayName("F5 Amazon: the newest automatic snapshot of a domain is restored into the domain")
-    void automaticSnapshots(Spaces spaces, Operator operator) {
+    void automaticSnapshots(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("f5-automatic");
-        S3Server s3 = S3Server.deploy(space).bucket("amazons");
-        Elastic cluster = OpenSearch.deploy(space, s3).api();
-        AmazonFront domain = AmazonFront.deploy(space);
+        TestNamespace namespace = namespaces.open("f5-automatic");
+        S3Server s3 = S3Server.deploy(namespace).bucket("amazons");
+        Elastic cluster = OpenSearch.deploy(namespace, s3).api();
+        AmazonFront domain = AmazonFront.deploy(namespace);
         cluster.send("PUT", "/_snapshot/cs-automated-enc", "{\"type\":\"s3\",\"settings\":{\"bucket\":\"amazons\"}}");
         cluster.index("orders", 500);
         cluster.send("PUT", "/_snapshot/cs-automated-enc/2026-01-01t00?wait_for_completion=true", "{}");
         cluster.index("orders", 1_000);
         cluster.send("PUT", "/_snapshot/cs-automated-enc/2026-01-01t01?wait_for_completion=true", "{}");
         cluster.send("DELETE", "/orders", null);
-        Resources resources = new Resources(space);
+        Resources resources = new Resources(namespace);
 
-        space.apply(secret(domain, keys(domain)));
+        namespace.apply(secret(domain, keys(domain)));
         resources.apply("SnapshotRepository", "cs-automated-enc", """
                 external: {url: "%s", credentialsSecretName: domain-keys, flavor: OpenSearch}
                 readOnly: true

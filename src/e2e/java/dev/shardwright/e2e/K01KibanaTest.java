@@ -8,8 +8,8 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.kubernetes.KibanaNames;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -31,13 +31,13 @@ class K01KibanaTest {
     private static Condition first;
 
     @BeforeAll
-    static void appliedInOneFile(Spaces spaces, Operator operator) {
+    static void appliedInOneFile(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         KibanaResource.provideImages(SINGLE.spec().path("version").asText());
-        Space space = spaces.open("k1");
-        cluster = space.cluster(SINGLE.name());
+        TestNamespace namespace = namespaces.open("k1");
+        cluster = namespace.cluster(SINGLE.name());
         kibana = new KibanaResource(cluster, "logs");
-        space.apply(SINGLE.yaml() + "\n---\n" + kibana.manifest());
+        namespace.apply(SINGLE.yaml() + "\n---\n" + kibana.manifest());
         first = kibana.await("Ready", "False", "WaitingForCluster");
         Console.say("  " + first.getMessage());
         cluster.awaitGreen();
@@ -97,7 +97,7 @@ class K01KibanaTest {
     @Test
     @DisplayName("K5 a cluster that does not exist: named, and no pod starts")
     void clusterMissing() {
-        KibanaResource lost = new KibanaResource(cluster.space().cluster("no-such-cluster"), "lost").apply();
+        KibanaResource lost = new KibanaResource(cluster.namespace().cluster("no-such-cluster"), "lost").apply();
 
         assertThat(lost.await("Ready", "False", "WaitingForCluster").getMessage())
                 .contains("no-such-cluster");
@@ -105,10 +105,10 @@ class K01KibanaTest {
     }
 
     private static Map<String, String> keys() {
-        Secret secret = cluster.space()
+        Secret secret = cluster.namespace()
                 .client()
                 .secrets()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withName(KibanaNames.encryptionKeys("logs"))
                 .require();
         return secret.getData();

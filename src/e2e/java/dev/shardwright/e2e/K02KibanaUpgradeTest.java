@@ -8,7 +8,7 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -26,17 +26,17 @@ class K02KibanaUpgradeTest {
 
     @Test
     @DisplayName("K2 8.19 -> 9.5 by one edit of the cluster: Elasticsearch first, and saved objects are readable")
-    void followsCluster(Spaces spaces, Operator operator) {
+    void followsCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         KibanaResource.provideImages(OLD, NEW);
         ClusterManifest manifest = ClusterManifest.load("single").put("/version", '"' + OLD + '"');
-        Cluster cluster = spaces.open("k2").apply(manifest).awaitGreen();
+        Cluster cluster = namespaces.open("k2").apply(manifest).awaitGreen();
         KibanaResource kibana =
                 new KibanaResource(cluster, "logs").apply("replicas: 2").awaitReady();
         assertThat(kibana.version()).contains(OLD);
         String connector = kibana.createConnector();
 
-        cluster.space().apply(manifest.put("/version", '"' + NEW + '"'));
+        cluster.namespace().apply(manifest.put("/version", '"' + NEW + '"'));
         cluster.awaitSettled(EVERY_NODE);
         Waiting.until("Kibana " + NEW, KibanaResource.START, kibana::state, () -> kibana.version()
                 .filter(NEW::equals)

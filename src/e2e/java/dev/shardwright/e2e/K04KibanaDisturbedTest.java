@@ -8,8 +8,8 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Names;
@@ -34,39 +34,45 @@ class K04KibanaDisturbedTest {
     private static KibanaResource kibana;
 
     @BeforeAll
-    static void running(Spaces spaces, Operator operator) {
+    static void running(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         KibanaResource.provideImages(SINGLE.spec().path("version").asText());
-        cluster = spaces.open("k4").apply(SINGLE).awaitGreen();
+        cluster = namespaces.open("k4").apply(SINGLE).awaitGreen();
         kibana = new KibanaResource(cluster, "logs").apply().awaitReady();
     }
 
     @Test
     @DisplayName("K4 password, certificate and the authorities of the cluster rotated: no failed request")
     void rotated() {
-        Space space = cluster.space();
+        TestNamespace namespace = cluster.namespace();
         String user = KibanaNames.user("logs");
         String certificates = KibanaNames.httpCertificates("logs");
-        String password = space.secret(user, "password");
-        String certificate = space.secret(certificates, "tls.crt");
-        String authorities = space.secret(Names.httpCertificates(cluster.name()), "ca.crt");
+        String password = namespace.secret(user, "password");
+        String certificate = namespace.secret(certificates, "tls.crt");
+        String authorities = namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt");
         kibana.beginRequests();
 
-        space.apply(SINGLE.put("/certificates", "{rotationTrigger: first}"));
+        namespace.apply(SINGLE.put("/certificates", "{rotationTrigger: first}"));
         for (String secret : List.of(user, certificates)) {
-            space.client().secrets().inNamespace(space.name()).withName(secret).delete();
+            namespace
+                    .client()
+                    .secrets()
+                    .inNamespace(namespace.name())
+                    .withName(secret)
+                    .delete();
         }
         Waiting.until("everything rotated", ROTATION, kibana::state, () -> {
-            Map<String, String> users = space.client()
+            Map<String, String> users = namespace
+                    .client()
                     .secrets()
-                    .inNamespace(space.name())
+                    .inNamespace(namespace.name())
                     .withName(user)
                     .require()
                     .getData();
-            String trusted = space.secret(Names.httpCertificates(cluster.name()), "ca.crt");
-            return !space.secret(user, "password").equals(password)
+            String trusted = namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt");
+            return !namespace.secret(user, "password").equals(password)
                     && !users.containsKey("previous-username")
-                    && !space.secret(certificates, "tls.crt").equals(certificate)
+                    && !namespace.secret(certificates, "tls.crt").equals(certificate)
                     && !trusted.contains(authorities.strip());
         });
         kibana.awaitReady();
@@ -83,10 +89,10 @@ class K04KibanaDisturbedTest {
     void withoutElasticsearch() {
         Map<String, Integer> before = kibana.awaitReady().incarnations();
 
-        cluster.space().apply(SINGLE.put("/hibernate", "true"));
+        cluster.namespace().apply(SINGLE.put("/hibernate", "true"));
         Console.say("  "
                 + kibana.await("Ready", "False", "ElasticsearchUnavailable").getMessage());
-        cluster.space().apply(SINGLE);
+        cluster.namespace().apply(SINGLE);
         cluster.awaitGreen();
         kibana.awaitReady();
 

@@ -51,14 +51,14 @@ enum LogTrial {
     A_FIELD_OF_ANOTHER_TYPE {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.space(), Way.HTTP, 100);
+            LogSource source = LogSource.start(stack.namespace(), Way.HTTP, 100);
             return stopped(source);
         }
     },
     A_FEW_SHORT_LINES {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            return stopped(LogSource.start(stack.space(), Way.SHORT_CONSOLE, 1));
+            return stopped(LogSource.start(stack.namespace(), Way.SHORT_CONSOLE, 1));
         }
     },
     PODS_DELETED_SOON {
@@ -66,7 +66,7 @@ enum LogTrial {
         Map<String, Integer> run(LogStack stack) {
             Map<String, Integer> printed = new HashMap<>();
             for (int i = 0; i < 4; i++) {
-                LogSource source = LogSource.start(stack.space(), Way.CONSOLE, 10);
+                LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 10);
                 printed.put(source.name(), source.accepted());
                 LogFaults.pause(Duration.ofSeconds(1));
                 source.delete();
@@ -77,7 +77,7 @@ enum LogTrial {
     ROTATED_LOG_FILES {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.space(), Way.CONSOLE, 10);
+            LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 10);
             new LogFaults(stack).logRotatedUnread(source);
             return stopped(source);
         }
@@ -99,7 +99,7 @@ enum LogTrial {
     ALL_BROKERS_AWAY {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.space(), Way.SYSLOG, 10);
+            LogSource source = LogSource.start(stack.namespace(), Way.SYSLOG, 10);
             new LogFaults(stack).bufferAway(Duration.ofSeconds(45));
             return stopped(source);
         }
@@ -111,7 +111,7 @@ enum LogTrial {
     A_BROKER_AHEAD_OF_THE_OTHERS {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.space(), Way.CONSOLE, 50);
+            LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 50);
             List<Pod> others = new ArrayList<>(stack.pods("buffer"));
             Pod ahead = others.removeFirst();
             others.forEach(b -> stack.signal(b, "STOP"));
@@ -131,7 +131,7 @@ enum LogTrial {
 
     /** Kafka hangs: it has received lines, and has not confirmed them. */
     private static Map<String, Integer> readersEnd(LogStack stack, Runnable end) {
-        LogSource source = LogSource.start(stack.space(), Way.CONSOLE, 50);
+        LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 50);
         List<Pod> brokers = stack.pods("buffer");
         brokers.forEach(b -> stack.signal(b, "STOP"));
         LogFaults.pause(Duration.ofSeconds(5));
@@ -147,7 +147,7 @@ enum LogTrial {
 
     /** Sends an event so many times, whatever the answers are. Its name is that of a source with one line. */
     private static Map<String, Integer> sent(LogStack stack, int times, UnaryOperator<String> event) {
-        LogSource sender = LogSource.start(stack.space(), Way.SHORT_CONSOLE, 1);
+        LogSource sender = LogSource.start(stack.namespace(), Way.SHORT_CONSOLE, 1);
         String name = "event-of-" + sender.name();
         int accepted = 0;
         for (int i = 0; i < times; i++) {

@@ -10,8 +10,8 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Prometheus;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.operator.metrics.Monitoring;
 import java.nio.file.Path;
@@ -35,16 +35,16 @@ class O01MonitoringTest {
 
     @Test
     @DisplayName("O1 Prometheus has data for every query of the dashboards, and for every metric of the alerts")
-    void everyQueryHasData(Spaces spaces, Operator operator) throws Exception {
+    void everyQueryHasData(TestNamespaces namespaces, Operator operator) throws Exception {
         operator.awaitReady();
-        Space space = spaces.open("o1");
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
+        TestNamespace namespace = namespaces.open("o1");
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         Resources resources =
-                new Resources(space).apply("SnapshotRepository", "backups", """
+                new Resources(namespace).apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
                 fs: {location: %s/o1}
                 """.formatted(SharedFolder.PATH));
-        Elastic elasticsearch = space.apply(manifest).awaitGreen().elastic();
+        Elastic elasticsearch = namespace.apply(manifest).awaitGreen().elastic();
         elasticsearch.send("PUT", "/logs", "{\"settings\":{\"number_of_replicas\":0}}");
         elasticsearch.index("logs", 100);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
@@ -56,13 +56,13 @@ class O01MonitoringTest {
                 """);
 
         List<String> missing = new ArrayList<>(Monitoring.queries().stream()
-                .map(query -> query.replace("$namespace", space.name())
+                .map(query -> query.replace("$namespace", namespace.name())
                         .replace("$cluster", "single")
                         .replace("$__rate_interval", "1m"))
                 .toList());
         missing.addAll(Monitoring.metricsOfAlerts());
         assertThat(missing).hasSizeGreaterThan(50);
-        try (Prometheus prometheus = new Prometheus(space, operator, folder)) {
+        try (Prometheus prometheus = new Prometheus(namespace, operator, folder)) {
             Waiting.until("data for every query", SOON, () -> "no data for " + missing, () -> {
                 missing.removeIf(prometheus::hasData);
                 return missing.isEmpty();

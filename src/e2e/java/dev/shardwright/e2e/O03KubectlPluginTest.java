@@ -80,7 +80,7 @@ class O03KubectlPluginTest {
         List<String> command = Stream.concat(
                         Stream.of(
                                 PLUGIN.toString(),
-                                "--namespace=" + cluster.space().name()),
+                                "--namespace=" + cluster.namespace().name()),
                         Stream.of(arguments))
                 .toList();
         ProcessBuilder process =
@@ -96,10 +96,10 @@ class O03KubectlPluginTest {
     }
 
     private static String value(Cluster cluster, String secret, String key) {
-        return decode(cluster.space()
+        return decode(cluster.namespace()
                 .client()
                 .secrets()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withName(secret)
                 .require()
                 .getData()
@@ -108,7 +108,14 @@ class O03KubectlPluginTest {
 
     /** Passwords, hashes, and one line of each private key, as they are and in base64. */
     private static List<String> secretValues(Cluster cluster) {
-        return cluster.space().client().secrets().inNamespace(cluster.space().name()).list().getItems().stream()
+        return cluster
+                .namespace()
+                .client()
+                .secrets()
+                .inNamespace(cluster.namespace().name())
+                .list()
+                .getItems()
+                .stream()
                 .map(Secret::getData)
                 .filter(data -> data != null)
                 .flatMap(data -> data.entrySet().stream())

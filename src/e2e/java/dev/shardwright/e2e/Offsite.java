@@ -6,19 +6,19 @@ import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Keys;
 import dev.shardwright.e2e.harness.S3Server;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A cluster that the operator does not run, and an S3 server with a bucket "backups" that can be broken for a while. */
-record Offsite(Space space, S3Server s3, String url, Elastic api, Resources resources) {
+record Offsite(TestNamespace namespace, S3Server s3, String url, Elastic api, Resources resources) {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     /** Puts both into the namespace, and waits for them. */
-    static Offsite in(Space space) {
-        S3Server s3 = S3Server.deploy(space).bucket("backups");
-        OpenSearch cluster = OpenSearch.deploy(space, s3);
-        return new Offsite(space, s3, cluster.url(), cluster.api(), new Resources(space));
+    static Offsite in(TestNamespace namespace) {
+        S3Server s3 = S3Server.deploy(namespace).bucket("backups");
+        OpenSearch cluster = OpenSearch.deploy(namespace, s3);
+        return new Offsite(namespace, s3, cluster.url(), cluster.api(), new Resources(namespace));
     }
 
     /** Breaks the S3 server. Whatever comes of it, afterwards it is as it was. */

@@ -6,7 +6,7 @@ import static dev.shardwright.e2e.Changes.replicas;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Remains;
+import dev.shardwright.e2e.harness.Leftovers;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -50,9 +50,9 @@ record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<S
 
     /** A node is being drained or has lost its vote: Elasticsearch itself was changed for it. */
     private static boolean removing(Cluster cluster, Map<String, String> before) {
-        Remains now = Remains.of(cluster);
+        Leftovers now = Leftovers.of(cluster);
         return cluster.pods().size() < before.size()
-                || now.settings().containsKey(Remains.OWN_FILTER)
+                || now.settings().containsKey(Leftovers.OWN_FILTER)
                 || now.exclusions().size() > 1;
     }
 

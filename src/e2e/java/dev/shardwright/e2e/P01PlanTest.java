@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.LocalKubernetes;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,19 +36,19 @@ class P01PlanTest {
     @Test
     @Tag("full")
     @DisplayName("P1 plan: the cluster for daily analytics, scaled down, becomes green")
-    void plannedClusterIsGreen(Spaces spaces) throws Exception {
+    void plannedClusterIsGreen(TestNamespaces namespaces) throws Exception {
         Process process = plan((DAILY_ANALYTICS + " -o yaml").split(" ", -1));
         String manifest = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();
 
-        Space space = spaces.open("p1");
+        TestNamespace namespace = namespaces.open("p1");
         // The tests have three hosts.
-        space.apply(manifest.replace("spread: Required", "spread: Preferred"));
-        Cluster cluster = space.cluster("planned").awaitGreen();
+        namespace.apply(manifest.replace("spread: Required", "spread: Preferred"));
+        Cluster cluster = namespace.cluster("planned").awaitGreen();
 
         assertThat(cluster.pods("data")).hasSize(5);
         assertThat(cluster.elastic().nodes()).hasSize(8);
-        space.close();
+        namespace.close();
     }
 
     private static Process plan(String... options) throws IOException {

@@ -11,8 +11,8 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,12 +29,14 @@ class P02LifecycleTest {
 
     @Test
     @DisplayName("P2 index lifecycle on 9.5: merged and read-only, closed, deleted")
-    void managed(Spaces spaces, Operator operator) {
+    void managed(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("p2");
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
+        TestNamespace namespace = namespaces.open("p2");
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         OldIndices old = new OldIndices(
-                new Resources(space), space.apply(manifest).awaitGreen().elastic(), "clusterRef: {name: single}");
+                new Resources(namespace),
+                namespace.apply(manifest).awaitGreen().elastic(),
+                "clusterRef: {name: single}");
         rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/p2}", index -> {});
     }
 
@@ -42,12 +44,13 @@ class P02LifecycleTest {
     @Tag("full")
     @DisplayName(
             "P2 index lifecycle on OpenSearch, which the operator does not run: searches are not slower after the merge")
-    void external(Spaces spaces, Operator operator, Figures figures) {
+    void external(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
-        Space space = spaces.open("p2-os");
-        OpenSearch cluster = OpenSearch.deploy(space, S3Server.deploy(space).bucket("backups"));
+        TestNamespace namespace = namespaces.open("p2-os");
+        OpenSearch cluster =
+                OpenSearch.deploy(namespace, S3Server.deploy(namespace).bucket("backups"));
         OldIndices old = new OldIndices(
-                new Resources(space),
+                new Resources(namespace),
                 cluster.api(),
                 "external: {url: \"%s\", flavor: OpenSearch}".formatted(cluster.url()));
         List<Double> times = new ArrayList<>();

@@ -8,8 +8,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
 import java.util.List;
@@ -30,12 +30,14 @@ class P03LifecycleKilledTest {
 
     @Test
     @DisplayName("P3 index lifecycle, operator killed: nothing is done twice, and nothing is skipped")
-    void eachIndexOnce(Spaces spaces, Operator operator) throws InterruptedException {
+    void eachIndexOnce(TestNamespaces namespaces, Operator operator) throws InterruptedException {
         operator.awaitReady();
-        Space space = spaces.open("p3");
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
+        TestNamespace namespace = namespaces.open("p3");
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         OldIndices old = new OldIndices(
-                new Resources(space), space.apply(manifest).awaitGreen().elastic(), "clusterRef: {name: single}");
+                new Resources(namespace),
+                namespace.apply(manifest).awaitGreen().elastic(),
+                "clusterRef: {name: single}");
         List<String> gone = IntStream.range(0, DELETED)
                 .mapToObj(i -> old.create(400 + i, 1, 1 + i))
                 .toList();
@@ -57,11 +59,17 @@ class P03LifecycleKilledTest {
                 status -> old.state(closed).equals("close") && old.segments(merged) == 1);
 
         assertThat(old.status().deleted()).extracting(DeletedIndex::index).containsExactlyInAnyOrderElementsOf(gone);
-        assertThat(space.client().v1().events().inNamespace(space.name()).list().getItems())
+        assertThat(namespace
+                        .client()
+                        .v1()
+                        .events()
+                        .inNamespace(namespace.name())
+                        .list()
+                        .getItems())
                 .filteredOn(event -> "IndexDeleted".equals(event.getReason()))
                 .extracting(Event::getMessage)
                 .hasSize(DELETED)
                 .doesNotHaveDuplicates();
-        space.close();
+        namespace.close();
     }
 }

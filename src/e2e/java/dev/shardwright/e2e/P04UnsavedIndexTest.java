@@ -10,8 +10,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Test;
 class P04UnsavedIndexTest {
     @Test
     @DisplayName("P4 index that no snapshot has, or with fewer documents: it is kept, and the status says why")
-    void isKept(Spaces spaces, Operator operator) {
+    void isKept(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Space space = spaces.open("p4");
-        ClusterManifest manifest = SharedFolder.in(space).mountedBy(ClusterManifest.load("single"));
-        Resources resources = new Resources(space);
-        OldIndices old =
-                new OldIndices(resources, space.apply(manifest).awaitGreen().elastic(), "clusterRef: {name: single}");
+        TestNamespace namespace = namespaces.open("p4");
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
+        Resources resources = new Resources(namespace);
+        OldIndices old = new OldIndices(
+                resources, namespace.apply(manifest).awaitGreen().elastic(), "clusterRef: {name: single}");
         String grown = old.create(400, 1, 10);
         old.takeSnapshots("fs: {location: " + SharedFolder.PATH + "/p4}");
         old.schedule("suspend: true");
@@ -48,6 +48,6 @@ class P04UnsavedIndexTest {
 
         old.schedule("suspend: false");
         old.await("deleted after the next snapshot", Duration.ofMinutes(12), status -> status.deletions() == 2);
-        space.close();
+        namespace.close();
     }
 }

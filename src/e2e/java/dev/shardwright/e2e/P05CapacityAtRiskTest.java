@@ -8,7 +8,7 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -27,8 +27,9 @@ class P05CapacityAtRiskTest {
 
     @Test
     @DisplayName("P5 capacity at risk: appears when the disks are full, and goes when there is room again")
-    void appearsAndGoes(Spaces spaces, Operator operator) {
-        Cluster cluster = spaces.open("p5").apply(ClusterManifest.load("mixed")).awaitGreen();
+    void appearsAndGoes(TestNamespaces namespaces, Operator operator) {
+        Cluster cluster =
+                namespaces.open("p5").apply(ClusterManifest.load("mixed")).awaitGreen();
         // Of a disk that the nodes share with other programs.
         cluster.elastic().send("PUT", "/_cluster/settings", watermarks(97));
         cluster.elastic().send("PUT", "/logs", INDEX);
@@ -47,7 +48,7 @@ class P05CapacityAtRiskTest {
         Waiting.until("the condition to go", Duration.ofMinutes(8), cluster::progress, () -> cluster.condition(
                         "CapacityAtRisk")
                 .isEmpty());
-        cluster.space().close();
+        cluster.namespace().close();
     }
 
     private static String watermarks(int low) {

@@ -11,9 +11,9 @@ import dev.shardwright.e2e.harness.LogSource.Way;
 import dev.shardwright.e2e.harness.LogStack;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Repeatedly;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
 import dev.shardwright.e2e.harness.StoredLines;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,10 +46,10 @@ class S01LogPipelineTest {
 
     @Test
     @DisplayName("S1 log stack: every accepted line is stored exactly once, whatever fails on its way")
-    void everyLineOnce(Spaces spaces, Hosts hosts, Operator operator, Figures figures) {
+    void everyLineOnce(TestNamespaces namespaces, Hosts hosts, Operator operator, Figures figures) {
         Console.say("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
         operator.awaitReady();
-        LogStack stack = LogStack.in(spaces, hosts);
+        LogStack stack = LogStack.in(namespaces, hosts);
         String version = stack.version();
         stack.change("elasticsearch.yaml", "version: " + version, "version: " + FIRST_VERSION)
                 // Filebeat is newer than this version.
@@ -58,14 +58,14 @@ class S01LogPipelineTest {
                         "output.elasticsearch:",
                         "output.elasticsearch:\n  allow_older_versions: true")
                 .apply();
-        Space space = stack.space();
-        LogSource console = LogSource.start(space, Way.CONSOLE, 20);
+        TestNamespace namespace = stack.namespace();
+        LogSource console = LogSource.start(namespace, Way.CONSOLE, 20);
         List<LogSource> confirmed = List.of(
                 console,
-                LogSource.start(space, Way.SHORT_CONSOLE, 5),
-                LogSource.start(space, Way.HTTP, 50),
-                LogSource.start(space, Way.HTTP, 3));
-        LogSource syslog = LogSource.start(space, Way.SYSLOG, 20);
+                LogSource.start(namespace, Way.SHORT_CONSOLE, 5),
+                LogSource.start(namespace, Way.HTTP, 50),
+                LogSource.start(namespace, Way.HTTP, 3));
+        LogSource syslog = LogSource.start(namespace, Way.SYSLOG, 20);
 
         LogFaults faults = new LogFaults(stack);
         List<Runnable> elasticsearch = shuffled(

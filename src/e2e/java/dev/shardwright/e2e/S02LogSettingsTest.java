@@ -7,8 +7,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.LogStack;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
 import dev.shardwright.e2e.harness.StoredLines;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,9 +43,9 @@ class S02LogSettingsTest {
     }
 
     @BeforeAll
-    static void running(Spaces spaces, Hosts hosts, Operator operator) {
+    static void running(TestNamespaces namespaces, Hosts hosts, Operator operator) {
         operator.awaitReady();
-        stack = LogStack.in(spaces, hosts).apply();
+        stack = LogStack.in(namespaces, hosts).apply();
     }
 
     @Order(1)

@@ -11,8 +11,8 @@ import dev.shardwright.e2e.harness.LogSource;
 import dev.shardwright.e2e.harness.LogSource.Way;
 import dev.shardwright.e2e.harness.LogStack;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
 import dev.shardwright.e2e.harness.StoredLines;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -42,13 +42,13 @@ class S03LogSpeedTest {
 
     @Test
     @DisplayName("S3 lines per second, processor time of each program, and the time to catch up")
-    void speed(Spaces spaces, Hosts hosts, Operator operator, Figures figures) {
+    void speed(TestNamespaces namespaces, Hosts hosts, Operator operator, Figures figures) {
         operator.awaitReady();
-        LogStack stack = LogStack.in(spaces, hosts).apply();
+        LogStack stack = LogStack.in(namespaces, hosts).apply();
         Cluster elasticsearch = stack.elasticsearch();
         List<LogSource> sources = List.of(
-                LogSource.start(stack.space(), Way.HTTP_WITHOUT_PAUSE, 2000),
-                LogSource.start(stack.space(), Way.HTTP_WITHOUT_PAUSE, 2000));
+                LogSource.start(stack.namespace(), Way.HTTP_WITHOUT_PAUSE, 2000),
+                LogSource.start(stack.namespace(), Way.HTTP_WITHOUT_PAUSE, 2000));
         LogFaults.pause(Duration.ofSeconds(20));
 
         Map<String, Double> before = processorSeconds(stack);
@@ -64,7 +64,7 @@ class S03LogSpeedTest {
                         "S3-processors-" + program, (time - before.getOrDefault(program, 0.0)) / seconds));
         sources.forEach(LogSource::stop);
 
-        LogSource steady = LogSource.start(stack.space(), Way.HTTP, 300);
+        LogSource steady = LogSource.start(stack.namespace(), Way.HTTP, 300);
         new LogFaults(stack).elasticsearchAway(outage);
         int missed = steady.accepted();
         long back = System.nanoTime();
@@ -91,7 +91,9 @@ class S03LogSpeedTest {
                             "get", "--raw", "/api/v1/" + node.replace("node/", "nodes/") + "/proxy/stats/summary"),
                     JsonNode.class);
             for (JsonNode pod : summary.path("pods")) {
-                if (pod.at("/podRef/namespace").asText().equals(stack.space().name())) {
+                if (pod.at("/podRef/namespace")
+                        .asText()
+                        .equals(stack.namespace().name())) {
                     seconds.merge(
                             pod.at("/podRef/name").asText().replaceFirst(SUFFIX, ""),
                             pod.at("/cpu/usageCoreNanoSeconds").asDouble() / 1e9,

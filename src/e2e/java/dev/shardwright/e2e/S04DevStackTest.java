@@ -10,8 +10,8 @@ import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
-import dev.shardwright.e2e.harness.Space;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,16 +36,16 @@ class S04DevStackTest {
     private static final Map<String, String> REDIS = Map.of("app", "dev-redis");
     private static final Duration START = Duration.ofMinutes(4);
 
-    private static Space space;
+    private static TestNamespace namespace;
     private static Cluster cluster;
 
     @BeforeAll
-    static void startedByOneCommand(Spaces spaces, Operator operator) {
+    static void startedByOneCommand(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         KibanaResource.provideImages("9.5.3");
         LocalKubernetes.provide("redis");
-        space = spaces.open("s4");
-        cluster = space.cluster("dev");
+        namespace = namespaces.open("s4");
+        cluster = namespace.cluster("dev");
         kubectl("apply");
         awaitReady();
         redis("for i in $(seq %s); do /redis/cli.sh -c set key-$i $i; done".formatted(KEYS));
@@ -75,7 +75,12 @@ class S04DevStackTest {
     void allPodsDeleted() {
         Map<String, String> before = incarnations();
 
-        space.client().pods().inNamespace(space.name()).withLabels(REDIS).delete();
+        namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withLabels(REDIS)
+                .delete();
 
         Waiting.until("new pods", START, () -> incarnations().toString(), () -> incarnations().entrySet().stream()
                 .noneMatch(pod -> pod.getKey().startsWith("dev-redis") && before.containsValue(pod.getValue())));
@@ -87,9 +92,10 @@ class S04DevStackTest {
     @DisplayName("S4 another password for elastic: Redis takes it too, with all keys")
     void changedPassword() {
         String password = "another \"pass\\word\" $1";
-        space.client()
+        namespace
+                .client()
                 .secrets()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(Names.elasticUser("dev"))
                 .edit(secret -> new SecretBuilder(secret)
                         .addToStringData("password", password)
@@ -137,13 +143,14 @@ class S04DevStackTest {
     }
 
     private static String redis(String script) {
-        return Exec.shell(space.client(), space.name(), "dev-redis-0", "redis", script);
+        return Exec.shell(namespace.client(), namespace.name(), "dev-redis-0", "redis", script);
     }
 
     private static List<Pod> redisPods() {
-        return space.client()
+        return namespace
+                .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabels(REDIS)
                 .list()
                 .getItems();
@@ -151,13 +158,14 @@ class S04DevStackTest {
 
     /** Pods with what would change if one of them were restarted or replaced. */
     private static Map<String, String> incarnations() {
-        return space.client().pods().inNamespace(space.name()).list().getItems().stream()
+        return namespace.client().pods().inNamespace(namespace.name()).list().getItems().stream()
                 .collect(Collectors.toMap(Pods::name, pod -> Pods.uid(pod) + " restarts=" + Pods.restarts(pod)));
     }
 
     /** What kubectl prints for the sample. A warning of the API server is an error. */
     private static List<String> kubectl(String command) {
-        return Command.run("kubectl", command, "--warnings-as-errors", "-k", "samples/dev-stack", "-n", space.name())
+        return Command.run(
+                        "kubectl", command, "--warnings-as-errors", "-k", "samples/dev-stack", "-n", namespace.name())
                 .lines()
                 .toList();
     }

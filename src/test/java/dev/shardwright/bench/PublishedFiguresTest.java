@@ -15,12 +15,12 @@ import org.junit.jupiter.api.TestFactory;
 /** What readers see of the benchmark is what it measured. */
 @DisplayName("Published figures")
 class PublishedFiguresTest {
-    private static final Report MEASURED = Report.read(Published.FIGURES);
+    private static final Report MEASURED = Report.read(PublishedFiles.FIGURES);
 
     @TestFactory
     @DisplayName("table and plot are those of docs/bench.json")
     Stream<DynamicTest> filesShowWhatWasMeasured() {
-        return Published.of(MEASURED).entrySet().stream()
+        return PublishedFiles.of(MEASURED).entrySet().stream()
                 .sorted(Comparator.comparing(e -> e.getKey()))
                 .map(file ->
                         DynamicTest.dynamicTest(file.getKey().toString(), () -> same(file.getKey(), file.getValue())));

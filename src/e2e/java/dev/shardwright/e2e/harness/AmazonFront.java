@@ -20,17 +20,17 @@ public final class AmazonFront {
     private static final Duration START = Duration.ofMinutes(2);
     private static final Path SOURCES = Path.of("src", "test", "java", "dev", "shardwright", "amazon");
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final S3Keys keys = S3Keys.random();
 
-    private AmazonFront(Space space) {
-        this.space = space;
+    private AmazonFront(TestNamespace namespace) {
+        this.namespace = namespace;
     }
 
     /** Puts one into the namespace and waits until it answers. */
-    public static AmazonFront deploy(Space space) {
-        AmazonFront domain = new AmazonFront(space);
-        space.apply(Template.fill(
+    public static AmazonFront deploy(TestNamespace namespace) {
+        AmazonFront domain = new AmazonFront(namespace);
+        namespace.apply(Template.fill(
                 "parts/amazon.yaml",
                 Map.of(
                         "IMAGE", TestImage.OPENSEARCH.onNodes(),
@@ -46,10 +46,10 @@ public final class AmazonFront {
                 START,
                 () -> "",
                 () ->
-                        space
+                        namespace
                                 .client()
                                 .pods()
-                                .inNamespace(space.name())
+                                .inNamespace(namespace.name())
                                 .withLabel("app", "domain")
                                 .list()
                                 .getItems()
@@ -60,7 +60,7 @@ public final class AmazonFront {
 
     /** Where pods of any namespace reach it. */
     public String url() {
-        return "http://domain." + space.name() + ".svc";
+        return "http://domain." + namespace.name() + ".svc";
     }
 
     /** The AWS keys of a user who may do everything. */

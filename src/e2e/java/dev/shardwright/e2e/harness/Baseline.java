@@ -51,16 +51,17 @@ public final class Baseline {
     }
 
     /** Applies it, and gives the door to its Elasticsearch. */
-    public Elastic apply(Space space) {
-        space.apply(yaml);
+    public Elastic apply(TestNamespace namespace) {
+        namespace.apply(yaml);
         return Elastic.of(
-                () -> space.client()
+                () -> namespace
+                        .client()
                         .pods()
-                        .inNamespace(space.name())
+                        .inNamespace(namespace.name())
                         .withLabel("app", "hand")
                         .list()
                         .getItems(),
-                () -> new PodHttp(space, "elastic-hand", PASSWORD, certificates.authority()));
+                () -> new PodHttp(namespace, "elastic-hand", PASSWORD, certificates.authority()));
     }
 
     private static String pool(ElasticClusterSpec spec, NodePool pool) {

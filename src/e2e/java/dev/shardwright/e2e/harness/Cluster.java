@@ -23,16 +23,16 @@ public final class Cluster {
     /** Long enough for five nodes on two cores, and short enough to be told within the day. */
     public static final Duration FORMATION = Duration.ofMinutes(6);
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final String name;
 
-    Cluster(Space space, String name) {
-        this.space = space;
+    Cluster(TestNamespace namespace, String name) {
+        this.namespace = namespace;
         this.name = name;
     }
 
-    public Space space() {
-        return space;
+    public TestNamespace namespace() {
+        return namespace;
     }
 
     public String name() {
@@ -40,9 +40,10 @@ public final class Cluster {
     }
 
     public Resource<ElasticCluster> resource() {
-        return space.client()
+        return namespace
+                .client()
                 .resources(ElasticCluster.class)
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(name);
     }
 
@@ -140,15 +141,20 @@ public final class Cluster {
 
     /** The pod of that name, if there is one. */
     public Optional<Pod> pod(String pod) {
-        return Optional.ofNullable(
-                space.client().pods().inNamespace(space.name()).withName(pod).get());
+        return Optional.ofNullable(namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(pod)
+                .get());
     }
 
     public List<StatefulSet> statefulSets() {
-        return space.client()
+        return namespace
+                .client()
                 .apps()
                 .statefulSets()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabels(Labels.selector(name))
                 .list()
                 .getItems();
@@ -156,9 +162,10 @@ public final class Cluster {
 
     /** The volume claims, those of earlier resources of the name among them. */
     public List<PersistentVolumeClaim> claims() {
-        return space.client()
+        return namespace
+                .client()
                 .persistentVolumeClaims()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabels(Labels.selector(name))
                 .list()
                 .getItems();
@@ -175,7 +182,7 @@ public final class Cluster {
 
     /** A file of a node. */
     public String file(String pod, String path) {
-        return Exec.shell(space.client(), space.name(), pod, "elasticsearch", "cat " + path);
+        return Exec.shell(namespace.client(), namespace.name(), pod, "elasticsearch", "cat " + path);
     }
 
     public Elastic elastic() {
@@ -188,7 +195,7 @@ public final class Cluster {
     }
 
     public void deletePod(String pod) {
-        space.client().pods().inNamespace(space.name()).withName(pod).delete();
+        namespace.client().pods().inNamespace(namespace.name()).withName(pod).delete();
     }
 
     /** Deletes the resource and waits until its pods are gone. */
@@ -216,9 +223,10 @@ public final class Cluster {
     }
 
     private List<Pod> podsOf(Map<String, String> labels) {
-        return space.client()
+        return namespace
+                .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabels(labels)
                 .list()
                 .getItems();

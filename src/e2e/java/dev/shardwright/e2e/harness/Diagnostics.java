@@ -41,38 +41,39 @@ final class Diagnostics {
         this.operator = operator;
     }
 
-    void dump(String test, Throwable failure, List<Space> spaces) {
+    void dump(String test, Throwable failure, List<TestNamespace> namespaces) {
         Path folder = Path.of("target", "e2e", test.replaceAll("[^A-Za-z0-9._-]+", "-"));
         write(folder.resolve("failure.txt"), () -> stackTrace(failure));
         write(folder.resolve("operator.log"), () -> operator.log(LOG_LINES));
-        for (Space space : spaces) {
-            Path inside = folder.resolve(space.name());
+        for (TestNamespace namespace : namespaces) {
+            Path inside = folder.resolve(namespace.name());
             write(
                     inside.resolve("clusters.yaml"),
                     () -> yaml(client.resources(ElasticCluster.class)
-                            .inNamespace(space.name())
+                            .inNamespace(namespace.name())
                             .list()
                             .getItems()));
             for (Class<? extends CustomResource<?, ?>> kind : KINDS) {
                 write(
                         inside.resolve(kind.getSimpleName().toLowerCase(Locale.ROOT) + "s.yaml"),
                         () -> yaml(client.resources(kind)
-                                .inNamespace(space.name())
+                                .inNamespace(namespace.name())
                                 .list()
                                 .getItems()));
             }
             write(
                     inside.resolve("pods.yaml"),
-                    () -> yaml(client.pods().inNamespace(space.name()).list().getItems()));
+                    () -> yaml(
+                            client.pods().inNamespace(namespace.name()).list().getItems()));
             write(
                     inside.resolve("statefulsets.yaml"),
                     () -> yaml(client.apps()
                             .statefulSets()
-                            .inNamespace(space.name())
+                            .inNamespace(namespace.name())
                             .list()
                             .getItems()));
-            write(inside.resolve("events.txt"), () -> events(space));
-            for (Pod pod : client.pods().inNamespace(space.name()).list().getItems()) {
+            write(inside.resolve("events.txt"), () -> events(namespace));
+            for (Pod pod : client.pods().inNamespace(namespace.name()).list().getItems()) {
                 logs(inside, pod);
             }
         }
@@ -101,9 +102,10 @@ final class Diagnostics {
                 .getLog());
     }
 
-    private String events(Space space) {
+    private String events(TestNamespace namespace) {
         StringBuilder lines = new StringBuilder();
-        client.v1().events().inNamespace(space.name()).list().getItems().forEach(e -> lines.append(e.getLastTimestamp())
+        client.v1().events().inNamespace(namespace.name()).list().getItems().forEach(e -> lines.append(
+                        e.getLastTimestamp())
                 .append(' ')
                 .append(e.getType())
                 .append(' ')

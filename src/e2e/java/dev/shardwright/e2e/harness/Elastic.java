@@ -42,14 +42,14 @@ public final class Elastic implements AutoCloseable {
     }
 
     private static Elastic of(Cluster cluster, boolean keeps) {
-        Space space = cluster.space();
+        TestNamespace namespace = cluster.namespace();
         return new Elastic(
                 cluster::pods,
                 () -> new PodHttp(
-                        space,
+                        namespace,
                         "elastic",
-                        space.secret(Names.elasticUser(cluster.name()), "password"),
-                        space.secret(Names.httpCertificates(cluster.name()), "ca.crt"),
+                        namespace.secret(Names.elasticUser(cluster.name()), "password"),
+                        namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt"),
                         keeps));
     }
 

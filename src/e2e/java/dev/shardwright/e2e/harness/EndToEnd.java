@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test against a real cluster. Its methods take what they need as parameters: {@link Spaces} for namespaces, {@link
+ * A test against a real cluster. Its methods take what they need as parameters: {@link TestNamespaces} for namespaces, {@link
  * Operator}, {@link AuditLog}, {@link Hosts}, {@link Figures}, {@link SharedCluster}, {@link LocalKubernetes}. A failure leaves a dump under
  * target/e2e.
  */

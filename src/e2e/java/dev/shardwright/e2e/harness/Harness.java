@@ -19,7 +19,7 @@ final class Harness
                 LifecycleMethodExecutionExceptionHandler {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(Harness.class);
     private static final Set<Class<?>> TOOLS = Set.of(
-            Spaces.class,
+            TestNamespaces.class,
             SharedCluster.class,
             Operator.class,
             AuditLog.class,
@@ -37,7 +37,7 @@ final class Harness
     public void beforeEach(ExtensionContext context) {
         Console.begin(context.getDisplayName());
         if (context.getTags().contains(EndToEnd.MEASURES)) {
-            Space.awaitDeleted();
+            TestNamespace.awaitDeleted();
         }
     }
 
@@ -49,26 +49,26 @@ final class Harness
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        World world = world(context);
-        if (type == Spaces.class) {
-            return spaces(context);
+        TestEnvironment environment = environment(context);
+        if (type == TestNamespaces.class) {
+            return namespaces(context);
         }
         if (type == SharedCluster.class) {
-            return world.shared();
+            return environment.shared();
         }
         if (type == Operator.class) {
-            return world.operator();
+            return environment.operator();
         }
         if (type == AuditLog.class) {
-            return world.audit();
+            return environment.audit();
         }
         if (type == Hosts.class) {
-            return world.hosts();
+            return environment.hosts();
         }
         if (type == LocalKubernetes.class) {
-            return world.local();
+            return environment.local();
         }
-        return type == Figures.class ? world.figures() : world.client();
+        return type == Figures.class ? environment.figures() : environment.client();
     }
 
     @Override
@@ -89,31 +89,36 @@ final class Harness
         throw failure;
     }
 
-    private static World world(ExtensionContext context) {
-        return context.getRoot().getStore(STORE).getOrComputeIfAbsent(World.class, k -> begin(), World.class);
+    private static TestEnvironment environment(ExtensionContext context) {
+        return context.getRoot()
+                .getStore(STORE)
+                .getOrComputeIfAbsent(TestEnvironment.class, k -> begin(), TestEnvironment.class);
     }
 
     /** On the local Kubernetes no other run can be under way. */
-    private static World begin() {
-        World world = new World();
+    private static TestEnvironment begin() {
+        TestEnvironment environment = new TestEnvironment();
         if (LocalKubernetes.isTarget()) {
-            Space.sweep(world.client());
-            ReadyPodsFirst.start(world.client());
+            TestNamespace.sweep(environment.client());
+            ReadyPodsFirst.start(environment.client());
         }
-        return world;
+        return environment;
     }
 
     /** The spaces of the test, or those of its class when a method that runs before all tests asked for them. */
-    private static Spaces spaces(ExtensionContext context) {
+    private static TestNamespaces namespaces(ExtensionContext context) {
         return context.getStore(STORE)
                 .getOrComputeIfAbsent(
-                        Spaces.class, k -> new Spaces(world(context).client()), Spaces.class);
+                        TestNamespaces.class,
+                        k -> new TestNamespaces(environment(context).client()),
+                        TestNamespaces.class);
     }
 
     private static void dump(ExtensionContext context, Throwable failure) {
         if (!(failure instanceof org.opentest4j.TestAbortedException)) {
-            World world = world(context);
-            new Diagnostics(world.client(), world.operator()).dump(context.getDisplayName(), failure, world.open());
+            TestEnvironment environment = environment(context);
+            new Diagnostics(environment.client(), environment.operator())
+                    .dump(context.getDisplayName(), failure, environment.open());
         }
     }
 }

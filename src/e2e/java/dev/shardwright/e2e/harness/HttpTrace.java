@@ -35,7 +35,7 @@ public final class HttpTrace {
     public long requests(Instant from, Instant to) {
         long requests = 0;
         for (Pod pod : cluster.pods()) {
-            String log = cluster.space()
+            String log = cluster.namespace()
                     .client()
                     .pods()
                     .resource(pod)

@@ -31,7 +31,7 @@ public final class KibanaResource {
     public KibanaResource(Cluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
-        this.resources = new Resources(cluster.space());
+        this.resources = new Resources(cluster.namespace());
     }
 
     /**
@@ -60,7 +60,7 @@ public final class KibanaResource {
 
     /** Applies that manifest. */
     public KibanaResource apply(String... settings) {
-        cluster.space().apply(manifest(settings));
+        cluster.namespace().apply(manifest(settings));
         return this;
     }
 
@@ -105,10 +105,10 @@ public final class KibanaResource {
     }
 
     public List<Pod> pods() {
-        return cluster.space()
+        return cluster.namespace()
                 .client()
                 .pods()
-                .inNamespace(cluster.space().name())
+                .inNamespace(cluster.namespace().name())
                 .withLabel(Labels.KIBANA, name)
                 .list()
                 .getItems();
@@ -150,7 +150,7 @@ public final class KibanaResource {
                         curl -sS --retry 10 --retry-connrefused --max-time 30 --cacert /tmp/kibana-ca -K /tmp/kibana-user -X %s \\
                           -H 'kbn-xsrf: true' -H 'Content-Type: application/json' -d '%s' %s%s
                         """.formatted(
-                                cluster.space().secret(Names.elasticUser(cluster.name()), "password"),
+                                cluster.namespace().secret(Names.elasticUser(cluster.name()), "password"),
                                 method,
                                 body,
                                 url(),
@@ -191,10 +191,10 @@ public final class KibanaResource {
 
     /** Runs a script in a node of the cluster, with the certificate authority of Kibana in /tmp/kibana-ca. */
     private String shell(String script) {
-        String authority = cluster.space().secret(KibanaNames.httpCertificates(name), "ca.crt");
+        String authority = cluster.namespace().secret(KibanaNames.httpCertificates(name), "ca.crt");
         return Exec.shell(
-                cluster.space().client(),
-                cluster.space().name(),
+                cluster.namespace().client(),
+                cluster.namespace().name(),
                 Pods.name(cluster.pods().getFirst()),
                 "elasticsearch",
                 "cat >/tmp/kibana-ca <<'END'\n" + authority + "\nEND\n" + script);

@@ -12,7 +12,7 @@ public final class LogSource {
     /** Until the last batch is accepted. The programs that must accept it can wait for a minute before they try again. */
     private static final Duration LAST_BATCH = Duration.ofMinutes(4);
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final String name;
 
     /** How its lines reach the stack. */
@@ -37,20 +37,20 @@ public final class LogSource {
         }
     }
 
-    private LogSource(Space space, String name) {
-        this.space = space;
+    private LogSource(TestNamespace namespace, String name) {
+        this.namespace = namespace;
         this.name = name;
     }
 
     /** Starts one under a name of its own: the numbers of each source begin with 1. */
-    public static LogSource start(Space space, Way way, int linesPerSecond) {
+    public static LogSource start(TestNamespace namespace, Way way, int linesPerSecond) {
         String name = "%s-%06x"
                 .formatted(
                         way.script.replace(".sh", ""),
                         ThreadLocalRandom.current().nextInt(1 << 24));
-        LogSource source = new LogSource(space, name);
-        space.apply(Template.fill("parts/log-sources.yaml", Map.of()));
-        space.apply(Template.fill(
+        LogSource source = new LogSource(namespace, name);
+        namespace.apply(Template.fill("parts/log-sources.yaml", Map.of()));
+        namespace.apply(Template.fill(
                 "parts/log-source.yaml",
                 Map.of(
                         "NAME",
@@ -69,9 +69,10 @@ public final class LogSource {
                 "the first lines of " + name,
                 START,
                 () -> "",
-                () -> Readiness.isPodReady(space.client()
+                () -> Readiness.isPodReady(namespace
+                                .client()
                                 .pods()
-                                .inNamespace(space.name())
+                                .inNamespace(namespace.name())
                                 .withName(name)
                                 .get())
                         && source.accepted() > 0);
@@ -89,9 +90,10 @@ public final class LogSource {
 
     /** The number of the first line in the current log file. The kubelet begins a new file after 10 MiB. */
     public int firstOfLogFile() {
-        Matcher line = StoredLines.LINE.matcher(space.client()
+        Matcher line = StoredLines.LINE.matcher(namespace
+                .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(name)
                 .limitBytes(200)
                 .getLog());
@@ -122,10 +124,10 @@ public final class LogSource {
 
     /** Deletes the pod, and with it the log files. */
     public void delete() {
-        space.client().pods().inNamespace(space.name()).withName(name).delete();
+        namespace.client().pods().inNamespace(namespace.name()).withName(name).delete();
     }
 
     private String shell(String script) {
-        return Exec.shell(space.client(), space.name(), name, "source", script);
+        return Exec.shell(namespace.client(), namespace.name(), name, "source", script);
     }
 }

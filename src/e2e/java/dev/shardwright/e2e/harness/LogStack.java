@@ -22,25 +22,26 @@ public final class LogStack {
     private static final String PART_OF = "app.kubernetes.io/part-of";
     private static final String COMPONENT = "app.kubernetes.io/component";
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final Hosts hosts;
     private final Path folder;
 
-    private LogStack(Space space, Hosts hosts) {
-        this.space = space;
+    private LogStack(TestNamespace namespace, Hosts hosts) {
+        this.namespace = namespace;
         this.hosts = hosts;
-        this.folder = Path.of("target", "e2e", "log-stack", space.name());
+        this.folder = Path.of("target", "e2e", "log-stack", namespace.name());
     }
 
     /**
      * The sample in a new namespace, or in the one that the system property e2e.logStack names, which is kept. Nothing is
      * applied yet.
      */
-    public static LogStack in(Spaces spaces, Hosts hosts) {
+    public static LogStack in(TestNamespaces namespaces, Hosts hosts) {
         LocalKubernetes.provide("filebeat");
         LocalKubernetes.provide("kafka");
         String existing = System.getProperty("e2e.logStack");
-        LogStack stack = new LogStack(existing == null ? spaces.open("logs") : spaces.existing(existing), hosts);
+        LogStack stack =
+                new LogStack(existing == null ? namespaces.open("logs") : namespaces.existing(existing), hosts);
         stack.restore();
         return stack;
     }
@@ -59,7 +60,7 @@ public final class LogStack {
                     Template.fill(
                             "parts/log-stack.yaml",
                             Map.of(
-                                    "NAMESPACE", space.name(),
+                                    "NAMESPACE", namespace.name(),
                                     "HOST_FOLDER", oneHost ? "/var/lib/shardwright-dev" : "/var/log/pods",
                                     "POD_LOGS", oneHost ? "$(NODE_NAME)/pod-logs" : "\"\"")));
         } catch (IOException e) {
@@ -110,17 +111,17 @@ public final class LogStack {
 
     /** Runs kubectl in the namespace of the stack. */
     public String kubectl(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("kubectl", "--namespace", space.name()));
+        List<String> command = new ArrayList<>(List.of("kubectl", "--namespace", namespace.name()));
         command.addAll(List.of(arguments));
         return Command.run(command);
     }
 
-    public Space space() {
-        return space;
+    public TestNamespace namespace() {
+        return namespace;
     }
 
     public Cluster elasticsearch() {
-        return space.cluster("logs");
+        return namespace.cluster("logs");
     }
 
     /** The version of Elasticsearch in the sample. */
@@ -133,10 +134,10 @@ public final class LogStack {
 
     /** The running pods of a component. */
     public List<Pod> pods(String component) {
-        return space
+        return namespace
                 .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabels(Map.of(PART_OF, "log-stack", COMPONENT, component))
                 .list()
                 .getItems()
@@ -148,9 +149,10 @@ public final class LogStack {
     /** Everything that can be killed: the pods of all programs, Elasticsearch too. */
     public List<Pod> pods() {
         List<Pod> pods = new ArrayList<>(elasticsearch().pods());
-        pods.addAll(space.client()
+        pods.addAll(namespace
+                .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabel(PART_OF, "log-stack")
                 .list()
                 .getItems());

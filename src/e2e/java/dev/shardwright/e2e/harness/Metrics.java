@@ -12,15 +12,15 @@ import java.util.OptionalDouble;
 
 /** What the operator tells a Prometheus of the resources in a namespace. */
 public final class Metrics {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int PORT = 8080;
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final Operator operator;
 
     /** Those of a namespace. */
-    public Metrics(Space space, Operator operator) {
-        this.space = space;
+    public Metrics(TestNamespace namespace, Operator operator) {
+        this.namespace = namespace;
         this.operator = operator;
     }
 
@@ -28,20 +28,21 @@ public final class Metrics {
     public OptionalDouble value(String metric, String resource) {
         return text().lines()
                 .filter(line -> line.startsWith(metric + "{"))
-                .filter(line -> line.contains("\"" + space.name() + "\"") && line.contains("\"" + resource + "\""))
+                .filter(line -> line.contains("\"" + namespace.name() + "\"") && line.contains("\"" + resource + "\""))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .findFirst();
     }
 
     private String text() {
-        try (LocalPortForward forward = space.client()
+        try (LocalPortForward forward = namespace
+                .client()
                 .pods()
                 .inNamespace(Operator.NAMESPACE)
                 .withName(Pods.name(operator.leader().orElseThrow()))
                 .portForward(PORT)) {
             URI uri = URI.create("http://localhost:" + forward.getLocalPort() + "/metrics");
             return HttpClient.newHttpClient()
-                    .send(HttpRequest.newBuilder(uri).timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString())
+                    .send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString())
                     .body();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

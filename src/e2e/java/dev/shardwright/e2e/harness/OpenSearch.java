@@ -8,17 +8,17 @@ import java.util.Map;
 /** A cluster that is not ours: one node of OpenSearch with repository-s3, over plain HTTP, without users. */
 public final class OpenSearch {
 
-    private final Space space;
+    private final TestNamespace namespace;
 
-    private OpenSearch(Space space) {
-        this.space = space;
+    private OpenSearch(TestNamespace namespace) {
+        this.namespace = namespace;
     }
 
     /** Puts one into the namespace, whose client "default" goes to that server with its present keys; waits for it. */
-    public static OpenSearch deploy(Space space, S3Server s3) {
-        OpenSearch cluster = new OpenSearch(space);
+    public static OpenSearch deploy(TestNamespace namespace, S3Server s3) {
+        OpenSearch cluster = new OpenSearch(namespace);
         String image = TestImage.OPENSEARCH.onNodes();
-        space.apply(Template.fill(
+        namespace.apply(Template.fill(
                 "parts/opensearch.yaml",
                 Map.of(
                         "IMAGE", image,
@@ -33,18 +33,19 @@ public final class OpenSearch {
 
     /** Where pods of any namespace reach it. */
     public String url() {
-        return "http://opensearch." + space.name() + ".svc:9200";
+        return "http://opensearch." + namespace.name() + ".svc:9200";
     }
 
     /** The door to its API. */
     public Elastic api() {
-        return Elastic.of(this::pods, () -> PodHttp.plain(space));
+        return Elastic.of(this::pods, () -> PodHttp.plain(namespace));
     }
 
     private List<Pod> pods() {
-        return space.client()
+        return namespace
+                .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withLabel("app", "opensearch")
                 .list()
                 .getItems();

@@ -51,28 +51,29 @@ final class PodHttp implements AutoCloseable {
     private static final RequestConfig SINGLE_WRITE =
             RequestConfig.custom().setResponseTimeout(2, TimeUnit.MINUTES).build();
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final String scheme;
     private final Optional<String> authorization;
     private final CloseableHttpClient http;
     private final boolean keeps;
     private final Map<String, LocalPortForward> kept = new ConcurrentHashMap<>();
 
-    PodHttp(Space space, String user, String password, String authority) {
-        this(space, user, password, authority, false);
+    PodHttp(TestNamespace namespace, String user, String password, String authority) {
+        this(namespace, user, password, authority, false);
     }
 
-    PodHttp(Space space, String user, String password, String authority, boolean keeps) {
-        this(space, "https", Optional.of(basic(user, password)), trust(authority), keeps);
+    PodHttp(TestNamespace namespace, String user, String password, String authority, boolean keeps) {
+        this(namespace, "https", Optional.of(basic(user, password)), trust(authority), keeps);
     }
 
     /** Without TLS, as nobody in particular. */
-    static PodHttp plain(Space space) {
-        return new PodHttp(space, "http", Optional.empty(), SSLContexts.createDefault(), false);
+    static PodHttp plain(TestNamespace namespace) {
+        return new PodHttp(namespace, "http", Optional.empty(), SSLContexts.createDefault(), false);
     }
 
-    private PodHttp(Space space, String scheme, Optional<String> authorization, SSLContext trust, boolean keeps) {
-        this.space = space;
+    private PodHttp(
+            TestNamespace namespace, String scheme, Optional<String> authorization, SSLContext trust, boolean keeps) {
+        this.namespace = namespace;
         this.scheme = scheme;
         this.authorization = authorization;
         this.keeps = keeps;
@@ -123,7 +124,12 @@ final class PodHttp implements AutoCloseable {
     }
 
     private LocalPortForward forward(String pod) {
-        return space.client().pods().inNamespace(space.name()).withName(pod).portForward(Names.HTTP_PORT);
+        return namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(pod)
+                .portForward(Names.HTTP_PORT);
     }
 
     private String exchange(LocalPortForward forward, String pod, String method, String path, String body)

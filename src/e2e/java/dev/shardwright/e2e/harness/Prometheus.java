@@ -32,8 +32,9 @@ public final class Prometheus implements AutoCloseable {
     private final int port;
 
     /** @param folder for its configuration, data and log */
-    public Prometheus(Space space, Operator operator, Path folder) throws IOException {
-        this.operator = space.client()
+    public Prometheus(TestNamespace namespace, Operator operator, Path folder) throws IOException {
+        this.operator = namespace
+                .client()
                 .pods()
                 .inNamespace(Operator.NAMESPACE)
                 .withName(Pods.name(operator.leader().orElseThrow()))

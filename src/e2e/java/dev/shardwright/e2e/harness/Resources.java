@@ -16,25 +16,26 @@ import java.util.function.Predicate;
 public final class Resources {
     private static final String API = "shardwright.dev/v1alpha1";
 
-    private final Space space;
+    private final TestNamespace namespace;
 
     /** Those of a namespace. */
-    public Resources(Space space) {
-        this.space = space;
+    public Resources(TestNamespace namespace) {
+        this.namespace = namespace;
     }
 
     /** Applies one, with a spec in YAML. */
     public Resources apply(String kind, String name, String spec) {
-        space.apply("apiVersion: %s\nkind: %s\nmetadata:\n  name: %s\nspec:\n%s"
+        namespace.apply("apiVersion: %s\nkind: %s\nmetadata:\n  name: %s\nspec:\n%s"
                 .formatted(API, kind, name, spec.indent(2)));
         return this;
     }
 
     /** It, if it is there. */
     public <R extends CustomResource<?, ?>> Optional<R> find(Class<R> kind, String name) {
-        return Optional.ofNullable(space.client()
+        return Optional.ofNullable(namespace
+                .client()
                 .resources(kind)
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(name)
                 .get());
     }
@@ -45,7 +46,12 @@ public final class Resources {
 
     /** Deletes it and waits until it is gone. */
     public void delete(Class<? extends CustomResource<?, ?>> kind, String name, Duration atMost) {
-        space.client().resources(kind).inNamespace(space.name()).withName(name).delete();
+        namespace
+                .client()
+                .resources(kind)
+                .inNamespace(namespace.name())
+                .withName(name)
+                .delete();
         Waiting.until(
                 kind.getSimpleName() + " " + name + " gone", atMost, () -> state(kind, name, ""), () -> find(kind, name)
                         .isEmpty());
@@ -73,16 +79,22 @@ public final class Resources {
     /** Waits by a watch, which sees the very moment: for measurements. */
     public <R extends CustomResource<?, ?>> R awaitAtOnce(
             Class<R> kind, String name, Predicate<R> wanted, Duration atMost) {
-        return space.client()
+        return namespace
+                .client()
                 .resources(kind)
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(name)
                 .waitUntilCondition(r -> r != null && wanted.test(r), atMost.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** All of a kind. */
     public <R extends CustomResource<?, ?>> List<R> all(Class<R> kind) {
-        return space.client().resources(kind).inNamespace(space.name()).list().getItems();
+        return namespace
+                .client()
+                .resources(kind)
+                .inNamespace(namespace.name())
+                .list()
+                .getItems();
     }
 
     /** A condition, if it is told. */

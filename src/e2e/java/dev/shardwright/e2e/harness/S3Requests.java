@@ -26,16 +26,16 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class S3Requests {
     private static final String ALGORITHM = "HmacSHA1";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final String pod;
     private final int port;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    S3Requests(Space space, String pod, int port) {
-        this.space = space;
+    S3Requests(TestNamespace namespace, String pod, int port) {
+        this.namespace = namespace;
         this.pod = pod;
         this.port = port;
     }
@@ -46,11 +46,15 @@ final class S3Requests {
         String arguments = query.entrySet().stream()
                 .map(e -> e.getKey() + "=" + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
-        try (LocalPortForward forward =
-                space.client().pods().inNamespace(space.name()).withName(pod).portForward(port)) {
+        try (LocalPortForward forward = namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(pod)
+                .portForward(port)) {
             HttpRequest request = HttpRequest.newBuilder(
                             URI.create("http://localhost:" + forward.getLocalPort() + path + "?" + arguments))
-                    .timeout(PATIENCE)
+                    .timeout(TIMEOUT)
                     .header("Date", date)
                     .header("Authorization", "AWS " + keys.access() + ":" + signature(keys, method, date, path))
                     .method(method, HttpRequest.BodyPublishers.noBody())

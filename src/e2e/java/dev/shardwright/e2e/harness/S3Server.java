@@ -23,27 +23,27 @@ public final class S3Server {
     private static final int PORT = 8080;
     private static final String KEY_ANNOTATION = "shardwright.dev/key";
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final String image;
     private final S3Requests requests;
     private S3Keys keys = S3Keys.random();
 
-    private S3Server(Space space, String image) {
-        this.space = space;
+    private S3Server(TestNamespace namespace, String image) {
+        this.namespace = namespace;
         this.image = image;
-        this.requests = new S3Requests(space, POD, PORT);
+        this.requests = new S3Requests(namespace, POD, PORT);
     }
 
     /** Puts one into the namespace and waits until it answers. */
-    public static S3Server deploy(Space space) {
-        S3Server server = new S3Server(space, TestImage.S3PROXY.onNodes());
+    public static S3Server deploy(TestNamespace namespace) {
+        S3Server server = new S3Server(namespace, TestImage.S3PROXY.onNodes());
         server.start();
         return server;
     }
 
     /** Where pods of any namespace reach it. Buckets are parts of the path, not of the host name. */
     public String endpoint() {
-        return "http://s3." + space.name() + ".svc";
+        return "http://s3." + namespace.name() + ".svc";
     }
 
     /** The keys that it takes now. */
@@ -116,7 +116,7 @@ public final class S3Server {
     }
 
     private void apply(int replicas) {
-        space.apply(Template.fill(
+        namespace.apply(Template.fill(
                 "parts/s3.yaml",
                 Map.of(
                         "IMAGE", image,
@@ -126,8 +126,12 @@ public final class S3Server {
     }
 
     private Optional<Pod> pod() {
-        return Optional.ofNullable(
-                space.client().pods().inNamespace(space.name()).withName(POD).get());
+        return Optional.ofNullable(namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(POD)
+                .get());
     }
 
     private boolean serves(Pod pod) {

@@ -17,7 +17,7 @@ public final class SharedCluster implements AutoCloseable {
     private static final String CONFIGURATION = "/usr/share/elasticsearch/config/elasticsearch.yml";
 
     private final KubernetesClient client;
-    private Space space;
+    private TestNamespace namespace;
     private Formation formation;
 
     /**
@@ -48,8 +48,8 @@ public final class SharedCluster implements AutoCloseable {
     /** How it formed. */
     public Formation formation() {
         if (formation == null) {
-            space = Space.create(client, "shared");
-            formation = form(space.apply(manifest()));
+            namespace = TestNamespace.create(client, "shared");
+            formation = form(namespace.apply(manifest()));
         }
         return formation;
     }
@@ -63,15 +63,15 @@ public final class SharedCluster implements AutoCloseable {
 
     /** Takes it away; the next case that wants it gets a new one. */
     public void discard() {
-        if (space != null) {
-            space.delete();
-            space = null;
+        if (namespace != null) {
+            namespace.delete();
+            namespace = null;
             formation = null;
         }
     }
 
     private Cluster cluster() {
-        return space.cluster(manifest().name());
+        return namespace.cluster(manifest().name());
     }
 
     private static Formation form(Cluster cluster) {

@@ -28,9 +28,10 @@ public final class SharedFolder {
      * Makes the claim, which can be mounted by every pod of the namespace. E2E_RWX_STORAGE_CLASS names a storage class for
      * that; the default is the one of dev/cluster. Without any, the volume is on one Kubernetes node, and so are all pods.
      */
-    public static SharedFolder in(Space space) {
+    public static SharedFolder in(TestNamespace namespace) {
         Optional<String> storageClass = Optional.ofNullable(System.getenv("E2E_RWX_STORAGE_CLASS"))
-                .or(() -> Optional.ofNullable(space.client()
+                .or(() -> Optional.ofNullable(namespace
+                                .client()
                                 .storage()
                                 .v1()
                                 .storageClasses()
@@ -49,7 +50,7 @@ public final class SharedFolder {
                 .endResources()
                 .endSpec()
                 .build();
-        space.apply(claim);
+        namespace.apply(claim);
         return new SharedFolder();
     }
 

@@ -21,9 +21,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Assumptions;
 
 /** A namespace of a test's own. */
-public final class Space implements AutoCloseable {
-    private static final List<Space> OPEN = new CopyOnWriteArrayList<>();
-    private static final List<Space> DELETED = new CopyOnWriteArrayList<>();
+public final class TestNamespace implements AutoCloseable {
+    private static final List<TestNamespace> OPEN = new CopyOnWriteArrayList<>();
+    private static final List<TestNamespace> DELETED = new CopyOnWriteArrayList<>();
     private static final Duration REMOVAL = Duration.ofMinutes(4);
     private static final String FIELD_MANAGER = "e2e";
     private static final String LABEL = "shardwright.dev/e2e";
@@ -31,36 +31,37 @@ public final class Space implements AutoCloseable {
     private final KubernetesClient client;
     private final String name;
 
-    Space(KubernetesClient client, String name) {
+    TestNamespace(KubernetesClient client, String name) {
         this.client = client;
         this.name = name;
     }
 
-    static Space create(KubernetesClient client, String prefix) {
+    static TestNamespace create(KubernetesClient client, String prefix) {
         String suffix = Integer.toString(ThreadLocalRandom.current().nextInt(36 * 36 * 36 * 36), 36);
-        Space space = new Space(client, "e2e-" + prefix + "-" + suffix.toLowerCase(Locale.ROOT));
-        Namespace namespace = new NamespaceBuilder()
+        TestNamespace namespace = new TestNamespace(client, "e2e-" + prefix + "-" + suffix.toLowerCase(Locale.ROOT));
+        Namespace object = new NamespaceBuilder()
                 .withNewMetadata()
-                .withName(space.name)
+                .withName(namespace.name)
                 .addToLabels(LABEL, "true")
                 .endMetadata()
                 .build();
-        client.namespaces().resource(namespace).create();
-        OPEN.add(space);
-        return space;
+        client.namespaces().resource(object).create();
+        OPEN.add(namespace);
+        return namespace;
     }
 
     /** Removes what a run that was cut off has left. */
     static void sweep(KubernetesClient client) {
         for (Namespace left : client.namespaces().withLabel(LABEL).list().getItems()) {
-            Space space = new Space(client, left.getMetadata().getName());
-            Console.say("left over by an earlier run: namespace " + space.name);
-            OPEN.add(space);
-            space.close();
+            TestNamespace namespace =
+                    new TestNamespace(client, left.getMetadata().getName());
+            Console.say("left over by an earlier run: namespace " + namespace.name);
+            OPEN.add(namespace);
+            namespace.close();
         }
     }
 
-    static List<Space> open() {
+    static List<TestNamespace> open() {
         return List.copyOf(OPEN);
     }
 
@@ -73,7 +74,7 @@ public final class Space implements AutoCloseable {
     }
 
     /** Sets the Pod Security level that the API server enforces here. */
-    public Space enforce(String level) {
+    public TestNamespace enforce(String level) {
         client.namespaces().withName(name).edit(n -> new NamespaceBuilder(n)
                 .editMetadata()
                 .addToLabels("pod-security.kubernetes.io/enforce", level)
@@ -83,7 +84,7 @@ public final class Space implements AutoCloseable {
     }
 
     /** Ends the test as skipped where the default storage class cannot grow volumes. */
-    public Space requireGrowingVolumes() {
+    public TestNamespace requireGrowingVolumes() {
         boolean growing = client.storage().v1().storageClasses().list().getItems().stream()
                 .filter(c -> "true"
                         .equals(c.getMetadata().getAnnotations().get("storageclass.kubernetes.io/is-default-class")))
@@ -131,11 +132,11 @@ public final class Space implements AutoCloseable {
     }
 
     /** Another namespace, made by what was applied here; closing it removes it. This one, if the name says so. */
-    public Space in(String namespace) {
+    public TestNamespace in(String namespace) {
         if (name.equals(namespace)) {
             return this;
         }
-        Space other = new Space(client, namespace);
+        TestNamespace other = new TestNamespace(client, namespace);
         OPEN.add(other);
         return other;
     }
@@ -155,7 +156,7 @@ public final class Space implements AutoCloseable {
 
     /** Waits until all deleted namespaces are gone. Until then, the operator can write to remove its finalizers. */
     static void awaitDeleted() {
-        DELETED.forEach(Space::close);
+        DELETED.forEach(TestNamespace::close);
     }
 
     /** Deletes it, and waits only until its pods are gone. The run fails at its end if the namespace still exists. */

@@ -6,26 +6,26 @@ import java.time.Duration;
 import java.util.List;
 
 /** Watches a cluster through a change: an application that writes all the time, and a look every second. */
-public final class Witness implements AutoCloseable {
+public final class ChangeMonitor implements AutoCloseable {
     private static final int ENOUGH = 50;
     private static final Duration SOON = Duration.ofMinutes(1);
 
     private final Writer writer;
-    private final Watch watch;
+    private final StatePoller watch;
 
-    private Witness(Writer writer, Watch watch) {
+    private ChangeMonitor(Writer writer, StatePoller watch) {
         this.writer = writer;
         this.watch = watch;
     }
 
     /** Makes the indices and begins; returns when documents are on their way. */
-    public static Witness of(Cluster cluster, WrittenIndex... indices) {
-        Witness witness = new Witness(Writer.start(cluster, List.of(indices)), Watch.start(cluster));
+    public static ChangeMonitor of(Cluster cluster, WrittenIndex... indices) {
+        ChangeMonitor monitor = new ChangeMonitor(Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
         try {
-            witness.awaitDocuments(ENOUGH);
-            return witness;
+            monitor.awaitDocuments(ENOUGH);
+            return monitor;
         } catch (AssertionError nothingWritten) {
-            witness.close();
+            monitor.close();
             throw nothingWritten;
         }
     }
@@ -40,7 +40,7 @@ public final class Witness implements AutoCloseable {
     }
 
     /** What was seen so far. */
-    public Sightings seen() {
+    public StateHistory seen() {
         return watch.seen();
     }
 
@@ -48,7 +48,7 @@ public final class Witness implements AutoCloseable {
      * Ends both: the application can write, every acknowledged document is there, and the cluster was one and the same all
      * along.
      */
-    public Sightings testify(Figures figures, String change) {
+    public StateHistory finishAndVerify(Figures figures, String change) {
         awaitDocuments(1);
         watch.close();
         List<String> missing = writer.missing();

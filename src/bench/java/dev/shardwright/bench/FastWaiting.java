@@ -8,17 +8,17 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /** Catches moments that come within seconds: looks a hundred times a second. */
-final class Moment {
+final class FastWaiting {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private Moment() {}
+    private FastWaiting() {}
 
     /** What there is to see, as soon as there is. */
     static <T> T when(String what, Supplier<Optional<T>> look) {
         AtomicReference<T> seen = new AtomicReference<>();
         Awaitility.await(what)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(BETWEEN_LOOKS)
                 .pollInSameThread()

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a {@link Watch} saw at one time.
+ * What a {@link StatePoller} saw at one time.
  *
  * @param pods     by name
  * @param uuid     the cluster's identity in the words of the resource's status
  * @param elastic  what Elasticsearch said; absent when no node gave all the answers
  */
-record Moment(Instant at, Map<String, SeenPod> pods, Optional<String> uuid, Optional<SeenElastic> elastic) {
-    Moment {
+record ObservedState(Instant at, Map<String, SeenPod> pods, Optional<String> uuid, Optional<SeenElastic> elastic) {
+    ObservedState {
         pods = Map.copyOf(pods);
     }
 

@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Everything that the operator has made for a cluster, with its versions: equal footprints mean that nothing changed. */
-public record Footprint(Map<String, String> objects) {
-    public Footprint {
+public record ObjectVersions(Map<String, String> objects) {
+    public ObjectVersions {
         objects = Map.copyOf(objects);
     }
 
     /** As it is now. */
-    public static Footprint of(Cluster cluster) {
-        KubernetesClient client = cluster.space().client();
-        String namespace = cluster.space().name();
+    public static ObjectVersions of(Cluster cluster) {
+        KubernetesClient client = cluster.namespace().client();
+        String namespace = cluster.namespace().name();
         Map<String, String> labels = Map.of(Labels.CLUSTER, cluster.name());
         Map<String, String> objects = new TreeMap<>();
         Stream.<List<? extends HasMetadata>>of(
@@ -71,6 +71,6 @@ public record Footprint(Map<String, String> objects) {
                         o.getKind() + "/" + o.getMetadata().getName(),
                         o.getMetadata().getUid() + " version " + o.getMetadata().getResourceVersion()));
         cluster.incarnations().forEach((pod, incarnation) -> objects.put("Pod/" + pod, incarnation));
-        return new Footprint(objects);
+        return new ObjectVersions(objects);
     }
 }

@@ -9,7 +9,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /** What a whole run has one of. Of the tests, or of the benchmark. */
-public final class World implements AutoCloseable {
+public final class TestEnvironment implements AutoCloseable {
     /** Closing a port-forward, and an API version alpha, are nothing to warn of. */
     private static final List<Logger> TOO_LOUD = Stream.of(
                     "io.fabric8.kubernetes.client.vertx.VertxWebSocket",
@@ -61,22 +61,22 @@ public final class World implements AutoCloseable {
     }
 
     /** For namespaces; whoever asked closes it. */
-    public Spaces spaces() {
-        return new Spaces(client);
+    public TestNamespaces namespaces() {
+        return new TestNamespaces(client);
     }
 
     /** The namespaces that tests have open now. */
-    List<Space> open() {
-        return Space.open();
+    List<TestNamespace> open() {
+        return TestNamespace.open();
     }
 
     /** Removes what is left of the run. */
     @Override
     public void close() {
         shared.close();
-        Space.open().forEach(Space::delete);
+        TestNamespace.open().forEach(TestNamespace::delete);
         hosts.close();
-        Space.awaitDeleted();
+        TestNamespace.awaitDeleted();
         client.close();
     }
 }

@@ -2,9 +2,9 @@ package dev.shardwright.e2e.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.e2e.harness.Moment.SeenElastic;
-import dev.shardwright.e2e.harness.Moment.SeenNode;
-import dev.shardwright.e2e.harness.Moment.SeenPod;
+import dev.shardwright.e2e.harness.ObservedState.SeenElastic;
+import dev.shardwright.e2e.harness.ObservedState.SeenNode;
+import dev.shardwright.e2e.harness.ObservedState.SeenPod;
 import dev.shardwright.kubernetes.ElasticVersion;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,19 +20,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a {@link Watch} has seen: what was never, or always, so. */
-public final class Sightings {
+/** What a {@link StatePoller} has seen: what was never, or always, so. */
+public final class StateHistory {
     private static final String MASTER = "master";
 
-    private final List<Moment> moments;
+    private final List<ObservedState> moments;
 
-    Sightings(List<Moment> moments) {
+    StateHistory(List<ObservedState> moments) {
         assertThat(moments).as("looks taken").isNotEmpty();
         this.moments = List.copyOf(moments);
     }
 
     /** At no moment was a primary missing. */
-    public Sightings neverRed() {
+    public StateHistory neverRed() {
         assertThat(elastic().filter(e -> "red".equals(e.health())).toList())
                 .as("moments in which the cluster was red")
                 .isEmpty();
@@ -40,7 +40,7 @@ public final class Sightings {
     }
 
     /** One identity all along, in the status and in Elasticsearch; and it was seen. */
-    public Sightings oneUuid() {
+    public StateHistory oneUuid() {
         Set<String> seen = elastic().map(SeenElastic::uuid).collect(Collectors.toSet());
         moments.forEach(m -> m.uuid().ifPresent(seen::add));
         assertThat(seen).as("UUIDs seen").hasSize(1);
@@ -48,7 +48,7 @@ public final class Sightings {
     }
 
     /** Elasticsearch had a master-eligible member in every moment in which it answered. */
-    public Sightings neverWithoutMasters() {
+    public StateHistory neverWithoutMasters() {
         assertThat(elastic()
                         .filter(e -> e.nodes().values().stream()
                                 .noneMatch(n -> n.roles().contains(MASTER)))
@@ -59,8 +59,8 @@ public final class Sightings {
     }
 
     /** No dedicated master ran a later version than any data node, neither as a pod nor as a member. */
-    public Sightings noMasterNewerThanData(String masterPool) {
-        for (Moment moment : moments) {
+    public StateHistory noMasterNewerThanData(String masterPool) {
+        for (ObservedState moment : moments) {
             noneNewer(
                     moment,
                     moment.pods().values().stream()
@@ -83,7 +83,7 @@ public final class Sightings {
         return this;
     }
 
-    private static void noneNewer(Moment moment, Stream<String> masters, Stream<String> others) {
+    private static void noneNewer(ObservedState moment, Stream<String> masters, Stream<String> others) {
         Comparator<ElasticVersion> order = Comparator.naturalOrder();
         Optional<ElasticVersion> newest =
                 masters.flatMap(v -> ElasticVersion.parse(v).stream()).max(order);
@@ -97,7 +97,7 @@ public final class Sightings {
     }
 
     /** None of these pods was started anew, as long as it was there. */
-    public Sightings neverRestarted(Predicate<String> names) {
+    public StateHistory neverRestarted(Predicate<String> names) {
         Map<String, Set<String>> incarnations = incarnations(names);
         assertThat(incarnations).as("pods watched").isNotEmpty();
         assertThat(incarnations)
@@ -121,8 +121,8 @@ public final class Sightings {
     }
 
     /** At no moment were more than so many of these pods not ready, or gone. */
-    public Sightings neverDown(int more, Set<String> pods) {
-        for (Moment moment : moments) {
+    public StateHistory neverDown(int more, Set<String> pods) {
+        for (ObservedState moment : moments) {
             Set<String> down = new TreeSet<>(pods);
             down.removeIf(name ->
                     moment.pods().containsKey(name) && moment.pods().get(name).ready());
@@ -132,7 +132,7 @@ public final class Sightings {
     }
 
     /** There was a moment in which all of these nodes were members. */
-    public Sightings sawTogether(String... nodes) {
+    public StateHistory sawTogether(String... nodes) {
         assertThat(elastic().map(e -> e.nodes().keySet()))
                 .as("members, moment by moment")
                 .anySatisfy(members -> assertThat(members).contains(nodes));
@@ -140,7 +140,7 @@ public final class Sightings {
     }
 
     /** In every moment in which Elasticsearch answered, at least so many nodes were members. */
-    public Sightings neverFewerMembers(int nodes) {
+    public StateHistory neverFewerMembers(int nodes) {
         assertThat(elastic().map(e -> e.nodes().keySet()))
                 .as("members, moment by moment")
                 .allSatisfy(members -> assertThat(members).hasSizeGreaterThanOrEqualTo(nodes));
@@ -151,7 +151,7 @@ public final class Sightings {
     public Duration longestWithoutMaster() {
         Duration longest = Duration.ZERO;
         Instant last = null;
-        for (Moment moment : moments) {
+        for (ObservedState moment : moments) {
             boolean master = moment.elastic().filter(e -> !e.master().isEmpty()).isPresent();
             if (last != null) {
                 Duration since = Duration.between(last, moment.at());

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Requests to the Kubernetes API, in words. */
-final class Requested {
-    private Requested() {}
+final class RequestSummary {
+    private RequestSummary() {}
 
     /** How many of each verb, those about the operator's own lease apart, for one cluster of so many. */
     static String byVerb(Requests requests, int clusters) {

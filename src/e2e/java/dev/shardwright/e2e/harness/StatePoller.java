@@ -5,33 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Looks at a cluster every second. */
-final class Watch implements AutoCloseable {
-    private final List<Moment> moments = new ArrayList<>();
+final class StatePoller implements AutoCloseable {
+    private final List<ObservedState> moments = new ArrayList<>();
     private final Elastic elastic;
-    private final Look look;
+    private final StateReader look;
     private final Repeatedly looking;
 
-    private Watch(Cluster cluster) {
+    private StatePoller(Cluster cluster) {
         this.elastic = cluster.keptOpen();
-        this.look = new Look(cluster, elastic);
+        this.look = new StateReader(cluster, elastic);
         this.looking = Repeatedly.every("watch", Duration.ofSeconds(1), this::look);
     }
 
-    static Watch start(Cluster cluster) {
-        return new Watch(cluster);
+    static StatePoller start(Cluster cluster) {
+        return new StatePoller(cluster);
     }
 
     private void look() {
-        Moment moment = look.now();
+        ObservedState moment = look.now();
         synchronized (moments) {
             moments.add(moment);
         }
     }
 
     /** What it has seen so far. */
-    Sightings seen() {
+    StateHistory seen() {
         synchronized (moments) {
-            return new Sightings(moments);
+            return new StateHistory(moments);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Somebody edits a spec each second, at random: whether memory grows with it. */
-final class Edits {
+final class RandomEdits {
     private static final String KEYS = "keys";
     private static final long SEED = 7;
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
@@ -31,7 +31,7 @@ final class Edits {
     private final List<ClusterManifest> manifests;
     private final Random random = new Random(SEED);
 
-    private Edits(Fleet fleet) {
+    private RandomEdits(Fleet fleet) {
         this.fleet = fleet;
         this.manifests = new ArrayList<>(fleet.manifests());
     }
@@ -39,14 +39,14 @@ final class Edits {
     private record Look(Instant at, double memory, OptionalDouble heap) {}
 
     static List<Line> measure(Installation installation, Fleet fleet) {
-        fleet.space()
+        fleet.namespace()
                 .apply(new SecretBuilder()
                         .withNewMetadata()
                         .withName(KEYS)
                         .endMetadata()
                         .addToStringData(Map.of("bench.key", "value"))
                         .build());
-        Edits edits = new Edits(fleet);
+        RandomEdits edits = new RandomEdits(fleet);
         OperatorProcess process = installation.process();
         OperatorEndpoint endpoint = installation.endpoint();
         List<Look> looks = new CopyOnWriteArrayList<>();
@@ -58,7 +58,7 @@ final class Edits {
                         "memory",
                         BETWEEN_LOOKS,
                         () -> looks.add(new Look(Instant.now(), process.memory(), endpoint.liveHeap())))) {
-            Pause.of("an edit each second", Size.EDITS.seconds());
+            Pause.of("an edit each second", BenchSetting.EDITS.seconds());
             made = editing.times();
             Console.say("  %d edits, %d looks at the memory".formatted(made, looking.times()));
         }
@@ -72,7 +72,7 @@ final class Edits {
                 Line.of(
                         "edits-cpu",
                         "CPU for a minute of them",
-                        (process.cpu() - before) * 60 / Size.EDITS.number(),
+                        (process.cpu() - before) * 60 / BenchSetting.EDITS.number(),
                         "s"),
                 Line.of("edits-memory", "resident memory in their last three tenths, median", late, "MB"),
                 Line.of(
@@ -87,8 +87,8 @@ final class Edits {
     }
 
     private static double memory(List<Look> looks, Instant began, double from, double to) {
-        Instant first = began.plusMillis(Math.round(Size.EDITS.number() * 1000 * from));
-        Instant last = began.plusMillis(Math.round(Size.EDITS.number() * 1000 * to));
+        Instant first = began.plusMillis(Math.round(BenchSetting.EDITS.number() * 1000 * from));
+        Instant last = began.plusMillis(Math.round(BenchSetting.EDITS.number() * 1000 * to));
         return Figures.median(looks.stream()
                 .filter(look -> !look.at().isBefore(first) && !look.at().isAfter(last))
                 .map(Look::memory)
@@ -115,7 +115,7 @@ final class Edits {
                                 before.spec().path("secureSettings").isEmpty() ? "[{secretName: " + KEYS + "}]" : "[]");
                     default -> before.putInPool("data", "replicas", dataNodes(before));
                 };
-        fleet.space().apply(after);
+        fleet.namespace().apply(after);
         manifests.set(cluster, after);
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** The files of the tree that show the figures. */
-final class Published {
+final class PublishedFiles {
     /** The figures themselves. */
     static final Path FIGURES = Path.of("docs", "bench.json");
 
@@ -15,7 +15,7 @@ final class Published {
     static final Path PAGE = Path.of("docs", "performance.md");
     static final Path PLOT = Path.of("docs", "performance.svg");
 
-    private Published() {}
+    private PublishedFiles() {}
 
     /** What the files that show the figures have to be. */
     static Map<Path, String> of(Report report) {

@@ -1,7 +1,7 @@
 package dev.shardwright.bench;
 
 import dev.shardwright.e2e.harness.Repeatedly;
-import dev.shardwright.e2e.harness.Space;
+import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
@@ -10,18 +10,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Changes an annotation of one pod after the other, which is a reason for a reconcile of its cluster, and for nothing else. */
-final class Touches implements AutoCloseable {
+final class PodChanges implements AutoCloseable {
     private static final int CONNECTIONS = 4;
     private static final int CLUSTERS_A_CONNECTION = 2;
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-    private final Space space;
+    private final TestNamespace namespace;
     private final List<String> pods;
     private final AtomicLong next = new AtomicLong();
     private final List<Repeatedly> workers;
 
-    private Touches(SimulatedClusters clusters, int connections, Duration interval) {
-        this.space = clusters.space();
+    private PodChanges(SimulatedClusters clusters, int connections, Duration interval) {
+        this.namespace = clusters.namespace();
         // One pod of each cluster.
         this.pods =
                 clusters.pods().stream().filter(name -> name.endsWith("data-0")).toList();
@@ -31,15 +31,15 @@ final class Touches implements AutoCloseable {
     }
 
     /** About so many in a second for each cluster, evenly spread. */
-    static Touches regular(SimulatedClusters clusters, int aSecond) {
+    static PodChanges regular(SimulatedClusters clusters, int aSecond) {
         int connections = Math.ceilDiv(clusters.size(), CLUSTERS_A_CONNECTION);
-        return new Touches(
+        return new PodChanges(
                 clusters, connections, Duration.ofSeconds(connections).dividedBy((long) aSecond * clusters.size()));
     }
 
     /** As many as the API server takes. */
-    static Touches asFastAsPossible(SimulatedClusters clusters) {
-        return new Touches(clusters, CONNECTIONS, Duration.ofMillis(1));
+    static PodChanges asFastAsPossible(SimulatedClusters clusters) {
+        return new PodChanges(clusters, CONNECTIONS, Duration.ofMillis(1));
     }
 
     /** How many there were so far. */
@@ -49,9 +49,10 @@ final class Touches implements AutoCloseable {
 
     private void one() {
         long number = next.getAndIncrement();
-        space.client()
+        namespace
+                .client()
                 .pods()
-                .inNamespace(space.name())
+                .inNamespace(namespace.name())
                 .withName(pods.get((int) (number % pods.size())))
                 .patch(MERGE, "{\"metadata\":{\"annotations\":{\"bench/touched\":\"" + number + "\"}}}");
     }

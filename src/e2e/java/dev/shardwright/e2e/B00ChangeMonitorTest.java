@@ -3,13 +3,13 @@ package dev.shardwright.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Spaces;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.Witness;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
@@ -20,18 +20,18 @@ import org.junit.jupiter.api.Test;
 @EndToEnd
 @Tag("full")
 @DisplayName("B0 the witness")
-class B00WitnessTest {
+class B00ChangeMonitorTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
     @Test
     @DisplayName("B0 the witness notices a document that is gone, one that was changed, red, and a restarted pod")
-    void notices(Spaces spaces, Operator operator) {
+    void notices(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         Cluster cluster =
-                spaces.open("b0").apply(ClusterManifest.load("single")).awaitGreen();
+                namespaces.open("b0").apply(ClusterManifest.load("single")).awaitGreen();
 
-        try (Witness witness = Witness.of(cluster, WrittenIndex.singleCopy("single"))) {
-            Waiting.until("documents", SOON, () -> "", () -> witness.writer().acknowledged() > 100);
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
+            Waiting.until("documents", SOON, () -> "", () -> monitor.writer().acknowledged() > 100);
             cluster.elastic().send("DELETE", "/single/_doc/7", null);
             cluster.elastic().send("PUT", "/single/_doc/8", "{\"n\":9}");
             cluster.deletePod("single-node-0");
@@ -44,14 +44,14 @@ class B00WitnessTest {
                     .filter(s -> "red".equals(s.health()))
                     .isPresent());
 
-            assertThat(witness.writer().missing())
+            assertThat(monitor.writer().missing())
                     .satisfiesExactly(gone -> assertThat(gone).startsWith("single/7: "), changed -> assertThat(changed)
                             .startsWith("single/8: "));
-            assertThat(witness.writer().longestWait()).isGreaterThan(Duration.ofSeconds(5));
-            assertThatThrownBy(witness.seen()::neverRed).isInstanceOf(AssertionError.class);
-            assertThatThrownBy(() -> witness.seen().neverRestarted(pod -> true)).isInstanceOf(AssertionError.class);
-            assertThat(witness.seen().restarts(pod -> true)).isEqualTo(1);
-            assertThat(witness.seen().longestWithoutMaster()).isGreaterThan(Duration.ofSeconds(5));
+            assertThat(monitor.writer().longestWait()).isGreaterThan(Duration.ofSeconds(5));
+            assertThatThrownBy(monitor.seen()::neverRed).isInstanceOf(AssertionError.class);
+            assertThatThrownBy(() -> monitor.seen().neverRestarted(pod -> true)).isInstanceOf(AssertionError.class);
+            assertThat(monitor.seen().restarts(pod -> true)).isEqualTo(1);
+            assertThat(monitor.seen().longestWithoutMaster()).isGreaterThan(Duration.ofSeconds(5));
         }
     }
 }

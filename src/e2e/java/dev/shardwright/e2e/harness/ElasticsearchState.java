@@ -8,15 +8,15 @@ import java.util.TreeMap;
  * What somebody who works on an Elasticsearch cluster could leave changed: cluster settings, indices with their state and
  * settings, aliases, registered repositories, snapshots that run. Equal inventories mean that nothing was.
  */
-public record Inventory(Map<String, String> items) {
+public record ElasticsearchState(Map<String, String> items) {
     private static final String HIDDEN_TOO = "expand_wildcards=all";
 
-    public Inventory {
+    public ElasticsearchState {
         items = Map.copyOf(items);
     }
 
     /** As it is now. */
-    public static Inventory of(Elastic api) {
+    public static ElasticsearchState of(Elastic api) {
         Map<String, String> items = new TreeMap<>();
         put(items, "setting of the cluster: ", api.get("/_cluster/settings?flat_settings=true"));
         put(items, "settings of ", api.get("/_all/_settings?flat_settings=true&" + HIDDEN_TOO));
@@ -28,7 +28,7 @@ public record Inventory(Map<String, String> items) {
         for (JsonNode snapshot : api.get("/_snapshot/_status").path("snapshots")) {
             items.put("running snapshot " + snapshot.path("snapshot").asText(), "runs");
         }
-        return new Inventory(items);
+        return new ElasticsearchState(items);
     }
 
     private static void put(Map<String, String> items, String what, JsonNode answer) {

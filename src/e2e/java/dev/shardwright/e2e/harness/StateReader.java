@@ -2,9 +2,9 @@ package dev.shardwright.e2e.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.e2e.harness.Moment.SeenElastic;
-import dev.shardwright.e2e.harness.Moment.SeenNode;
-import dev.shardwright.e2e.harness.Moment.SeenPod;
+import dev.shardwright.e2e.harness.ObservedState.SeenElastic;
+import dev.shardwright.e2e.harness.ObservedState.SeenNode;
+import dev.shardwright.e2e.harness.ObservedState.SeenPod;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** One look at a cluster, from Kubernetes and from Elasticsearch. */
-final class Look {
+final class StateReader {
     private static final String STATE = "/_cluster/state/metadata,master_node?master_timeout=2s"
             + "&filter_path=cluster_uuid,master_node,metadata.cluster_coordination.voting_config_exclusions";
     private static final String NODES =
@@ -30,12 +30,12 @@ final class Look {
     private final Cluster cluster;
     private final Elastic elastic;
 
-    Look(Cluster cluster, Elastic elastic) {
+    StateReader(Cluster cluster, Elastic elastic) {
         this.cluster = cluster;
         this.elastic = elastic;
     }
 
-    Moment now() {
+    ObservedState now() {
         Map<String, SeenPod> pods = new TreeMap<>();
         for (Pod pod : cluster.pods()) {
             pods.put(
@@ -46,7 +46,7 @@ final class Look {
                             version(pod),
                             Readiness.isPodReady(pod)));
         }
-        return new Moment(
+        return new ObservedState(
                 Instant.now(), pods, cluster.status().map(ElasticClusterStatus::clusterUUID), elasticsearch());
     }
 

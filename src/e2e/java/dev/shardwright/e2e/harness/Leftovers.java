@@ -9,7 +9,7 @@ import java.util.TreeSet;
  * What a change could leave behind: cluster settings, voting exclusions, objects by kind and name. Volume claims don't
  * count: they are kept on purpose.
  */
-public record Remains(Map<String, String> settings, List<String> exclusions, List<String> objects) {
+public record Leftovers(Map<String, String> settings, List<String> exclusions, List<String> objects) {
     /** An allocation filter that is an administrator's. */
     public static final String FOREIGN_FILTER = "cluster.routing.allocation.exclude._name";
 
@@ -21,18 +21,19 @@ public record Remains(Map<String, String> settings, List<String> exclusions, Lis
 
     private static final Duration TIDYING = Duration.ofMinutes(2);
 
-    public Remains {
+    public Leftovers {
         settings = Map.copyOf(settings);
         exclusions = List.copyOf(exclusions);
         objects = List.copyOf(objects);
     }
 
     /** As it is now. */
-    public static Remains of(Cluster cluster) {
+    public static Leftovers of(Cluster cluster) {
         Elastic elastic = cluster.elastic();
-        TreeSet<String> objects = new TreeSet<>(Footprint.of(cluster).objects().keySet());
+        TreeSet<String> objects =
+                new TreeSet<>(ObjectVersions.of(cluster).objects().keySet());
         objects.removeIf(o -> o.startsWith("PersistentVolumeClaim/"));
-        return new Remains(Look.settings(elastic), Look.exclusions(elastic), List.copyOf(objects));
+        return new Leftovers(StateReader.settings(elastic), StateReader.exclusions(elastic), List.copyOf(objects));
     }
 
     /** Waits until the same is there again, and nothing else. */

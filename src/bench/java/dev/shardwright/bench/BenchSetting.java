@@ -3,7 +3,7 @@ package dev.shardwright.bench;
 import java.time.Duration;
 
 /** How long and how often things are measured. System properties make a run shorter while one works on the benchmark. */
-enum Size {
+enum BenchSetting {
     /** Quickstarts by the operator, each with one by hand. */
     PAIRS("bench.pairs", 2),
     /** Seconds that a green cluster is left alone. */
@@ -32,7 +32,7 @@ enum Size {
     private final String property;
     private final int usual;
 
-    Size(String property, int usual) {
+    BenchSetting(String property, int usual) {
         this.property = property;
         this.usual = usual;
     }
