@@ -20,6 +20,7 @@
     <elasticsearch-java.version>9.2.1</elasticsearch-java.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <record-builder.version>52</record-builder.version>
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.4.1</archunit.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -152,6 +153,13 @@
       <artifactId>cron-utils</artifactId>
       <version>${cron-utils.version}</version>
     </dependency>
+    <!-- The annotation @RecordBuilder. Only the compiler needs it. -->
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
+      <scope>provided</scope>
+    </dependency>
 
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -219,8 +227,14 @@
         <configuration>
           <release>${maven.compiler.release}</release>
           <parameters>true</parameters>
-          <!-- No annotation processors. Only make lint runs Error Prone. -->
-          <proc>none</proc>
+          <!-- Generates XBuilder for each record X with @RecordBuilder. -->
+          <annotationProcessorPaths>
+            <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
+            </path>
+          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -308,7 +322,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <proc>full</proc>
               <fork>true</fork>
               <showWarnings>true</showWarnings>
               <compilerArgs>
@@ -331,7 +344,7 @@
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>

@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
         value = "self.nodePools.exists(p, 'data' in p.roles || 'data_content' in p.roles)",
         message = "nodePools: at least one pool needs the role data (or data_content)",
         fieldPath = ".nodePools")
+@RecordBuilder
 public record ElasticClusterSpec(
         @Required
         @Size(max = 20)
@@ -163,7 +165,7 @@ public record ElasticClusterSpec(
 
     /** The same with other settings of the HTTP port. */
     public ElasticClusterSpec withHttp(Http other) {
-        return with(nodePools, other);
+        return ElasticClusterSpecBuilder.builder(this).http(other).build();
     }
 
     @SuppressWarnings("ReferenceEquality") // Equal pools can differ in the notation of quantities.
@@ -171,29 +173,7 @@ public record ElasticClusterSpec(
         List<NodePool> changed = nodePools.stream().map(change).toList();
         return IntStream.range(0, changed.size()).allMatch(i -> changed.get(i) == nodePools.get(i))
                 ? this
-                : with(changed, http);
-    }
-
-    private ElasticClusterSpec with(List<NodePool> pools, Http port) {
-        return new ElasticClusterSpec(
-                version,
-                image,
-                plugins,
-                podUser,
-                pools,
-                config,
-                placement,
-                kernel,
-                port,
-                auth,
-                secureSettings,
-                update,
-                paused,
-                hibernate,
-                certificates,
-                volumeRetention,
-                networkPolicy,
-                metadata);
+                : ElasticClusterSpecBuilder.builder(this).nodePools(changed).build();
     }
 
     /**
@@ -201,25 +181,21 @@ public record ElasticClusterSpec(
      * image, plugins, configuration and keystore.
      */
     public ElasticClusterSpec temporary(NodePool pool) {
-        return new ElasticClusterSpec(
-                version,
-                image,
-                plugins,
-                podUser,
-                List.of(pool),
-                config,
-                null,
-                kernel,
-                null,
-                null,
-                secureSettings,
-                null,
-                false,
-                false,
-                null,
-                VolumeRetention.Delete,
-                networkPolicy,
-                metadata);
+        return ElasticClusterSpecBuilder.builder()
+                .version(version)
+                .image(image)
+                .plugins(plugins)
+                .podUser(podUser)
+                .nodePools(List.of(pool))
+                .config(config)
+                .kernel(kernel)
+                .secureSettings(secureSettings)
+                .paused(false)
+                .hibernate(false)
+                .volumeRetention(VolumeRetention.Delete)
+                .networkPolicy(networkPolicy)
+                .metadata(metadata)
+                .build();
     }
 
     /** The number of nodes in the spec. */

@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 
@@ -60,6 +61,7 @@ import java.util.Map;
                 + " || quantity(self.autoscaling.maxStorage).compareTo(quantity(self.storage.size)) >= 0",
         message = "autoscaling.maxStorage must not be below storage.size",
         fieldPath = ".autoscaling.maxStorage")
+@RecordBuilder
 public record NodePool(
         @Required
         @Size(max = 30)
@@ -150,20 +152,14 @@ public record NodePool(
     }
 
     public NodePool sized(int nodes, String volume) {
-        return new NodePool(
-                name,
-                nodes,
-                roles,
-                resources,
-                heap,
-                new Storage(volume, storage.storageClassName()),
-                config,
-                podTemplate,
-                autoscaling);
+        return NodePoolBuilder.builder(this)
+                .replicas(nodes)
+                .storage(new Storage(volume, storage.storageClassName()))
+                .build();
     }
 
     public NodePool withPodTemplate(Map<String, Object> overlay) {
-        return new NodePool(name, replicas, roles, resources, heap, storage, config, overlay, autoscaling);
+        return NodePoolBuilder.builder(this).podTemplate(overlay).build();
     }
 
     /** Whether the operator selects its size. */

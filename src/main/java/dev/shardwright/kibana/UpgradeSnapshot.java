@@ -5,7 +5,7 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotSpec;
+import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
 import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.UpgradeSnapshotRule;
@@ -66,8 +66,12 @@ record UpgradeSnapshot(KubernetesClient client, Kibana kibana) {
                 .withName(name)
                 .build());
         // No index, only what belongs to Kibana.
-        snapshot.setSpec(new SnapshotSpec(
-                new RepositoryRef(repository), List.of("-*"), false, List.of("kibana"), false, false, 0, null));
+        snapshot.setSpec(SnapshotSpecBuilder.builder()
+                .repositoryRef(new RepositoryRef(repository))
+                .indices(List.of("-*"))
+                .includeGlobalState(false)
+                .featureStates(List.of("kibana"))
+                .build());
         try {
             client.resource(snapshot).create();
         } catch (KubernetesClientException e) {

@@ -4,6 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
+import dev.shardwright.api.lifecycle.IndexLifecycleStatusBuilder;
 import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.lifecycle.LifecycleReason;
@@ -11,7 +12,6 @@ import dev.shardwright.api.lifecycle.PlannedStep;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -106,17 +106,13 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
     /** The deletion that is in progress has finished. */
     IndexLifecycleStatus deleted(DeletedIndex index) {
         IndexLifecycleStatus before = before();
-        return new IndexLifecycleStatus(
-                before.observedGeneration(),
-                before.cluster(),
-                null,
-                before.next(),
-                before.kept(),
-                before.deletions() + 1,
-                Stream.concat(Stream.of(index), before.deleted().stream())
+        return IndexLifecycleStatusBuilder.builder(before)
+                .current(null)
+                .deletions(before.deletions() + 1)
+                .deleted(Stream.concat(Stream.of(index), before.deleted().stream())
                         .limit(DELETED)
-                        .toList(),
-                before.conditions());
+                        .toList())
+                .build();
     }
 
     private IndexLifecycleStatus with(
@@ -126,21 +122,17 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
             String ready,
             Reason reason,
             String message) {
-        IndexLifecycleStatus before = before();
-        Condition condition = Conditions.of(resource, now, READY, ready, reason, message);
-        return new IndexLifecycleStatus(
-                resource.getMetadata().getGeneration(),
-                resource.getSpec().clusterName(),
-                current,
-                next,
-                kept,
-                before.deletions(),
-                before.deleted(),
-                List.of(condition));
+        return IndexLifecycleStatusBuilder.builder(before())
+                .observedGeneration(resource.getMetadata().getGeneration())
+                .cluster(resource.getSpec().clusterName())
+                .current(current)
+                .next(next)
+                .kept(kept)
+                .conditions(List.of(Conditions.of(resource, now, READY, ready, reason, message)))
+                .build();
     }
 
     private IndexLifecycleStatus before() {
-        return Optional.ofNullable(resource.getStatus())
-                .orElseGet(() -> new IndexLifecycleStatus(null, null, null, null, null, null, null, null));
+        return Optional.ofNullable(resource.getStatus()).orElseGet(IndexLifecycleStatusBuilder.builder()::build);
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.api.snapshot.MigrationStatusBuilder;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -224,9 +223,11 @@ class MigrationApiServerTest extends OperatorTest {
                 """.formatted(namespace, target.url()));
         patiently().until(() -> {
             client.resource(live()).editStatus(m -> {
-                m.setStatus(new MigrationStatusBuilder(m.getStatus())
-                        .at(Phase.DeltaRestoring)
-                        .blocked(clock.instant().toString(), List.of("logs"))
+                m.setStatus(m.getStatus().toBuilder()
+                        .waitingFor(null)
+                        .phase(Phase.DeltaRestoring)
+                        .blockedAt(clock.instant().toString())
+                        .blockedIndices(List.of("logs"))
                         .build());
                 return m;
             });

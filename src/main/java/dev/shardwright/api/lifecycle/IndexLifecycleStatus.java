@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** What was done, and what comes next. */
 @JsonClassDescription("What was done, and what comes next. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record IndexLifecycleStatus(
         @JsonPropertyDescription("The metadata.generation to which this status belongs.")
         Long observedGeneration,

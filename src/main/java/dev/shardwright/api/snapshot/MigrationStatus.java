@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** The progress of a migration. */
 @JsonClassDescription("The progress and the result. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record MigrationStatus(
         @JsonPropertyDescription("The metadata.generation to which this status belongs.")
         Long observedGeneration,
@@ -70,6 +72,15 @@ public record MigrationStatus(
     public MigrationStatus {
         blockedIndices = Copies.of(blockedIndices);
         conditions = Copies.of(conditions);
+    }
+
+    /** The status of a Migration that has none yet. */
+    public static MigrationStatus none() {
+        return MigrationStatusBuilder.builder().build();
+    }
+
+    public MigrationStatusBuilder toBuilder() {
+        return MigrationStatusBuilder.builder(this);
     }
 
     public enum Phase {

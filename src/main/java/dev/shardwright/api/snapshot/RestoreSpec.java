@@ -8,6 +8,7 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 
@@ -26,6 +27,7 @@ import java.util.Map;
         value = "self.verification != 'CountsAndSamples' || has(self.snapshotRef)",
         message = "verification CountsAndSamples needs snapshotRef: only a Snapshot resource has the hashes of"
                 + " documents")
+@RecordBuilder
 public record RestoreSpec(
         @JsonPropertyDescription(
                 "The ElasticCluster into which the snapshot is restored. Default: the cluster of the repository. If it is not ready yet, the Restore waits for it.")
@@ -131,39 +133,6 @@ public record RestoreSpec(
         conflict = conflict == null ? Conflict.Fail : conflict;
         verification = verification == null ? Verification.Counts : verification;
         dryRun = Boolean.TRUE.equals(dryRun);
-    }
-
-    /** The spec of a Restore that the operator creates: it restores indices and data streams, and nothing else. */
-    public RestoreSpec(
-            ClusterRef clusterRef,
-            RepositoryRef repositoryRef,
-            SnapshotRef snapshotRef,
-            List<String> indices,
-            Rename rename,
-            boolean includeAliases,
-            Map<String, Object> indexSettings,
-            List<String> ignoreIndexSettings,
-            LifecyclePolicies lifecyclePolicies,
-            Conflict conflict,
-            Verification verification) {
-        this(
-                clusterRef,
-                repositoryRef,
-                snapshotRef,
-                null,
-                indices,
-                false,
-                rename,
-                includeAliases,
-                false,
-                List.of(),
-                indexSettings,
-                ignoreIndexSettings,
-                lifecyclePolicies,
-                conflict,
-                verification,
-                null,
-                false);
     }
 
     /** A running cluster whose documents are counted. */

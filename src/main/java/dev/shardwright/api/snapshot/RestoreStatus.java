@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** How far a restore is. */
 @JsonClassDescription("The progress and the result. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record RestoreStatus(
         @JsonPropertyDescription("The metadata.generation to which this status belongs.")
         Long observedGeneration,
@@ -72,12 +74,11 @@ public record RestoreStatus(
     }
 
     public static RestoreStatus none() {
-        return new RestoreStatus(
-                null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+        return RestoreStatusBuilder.builder().build();
     }
 
     public RestoreStatusBuilder toBuilder() {
-        return new RestoreStatusBuilder(this);
+        return RestoreStatusBuilder.builder(this);
     }
 
     public enum Step {

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** The observed state of a repository. */
 @JsonClassDescription("The observed state. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("The metadata.generation to which this status belongs.")
         Long observedGeneration,
@@ -55,16 +57,8 @@ public record SnapshotRepositoryStatus(
 
     /** The same with these digests of the operator's own registrations. */
     public SnapshotRepositoryStatus withOwnRegistrations(List<String> digests) {
-        return new SnapshotRepositoryStatus(
-                observedGeneration,
-                cluster,
-                type,
-                repository,
-                uuid,
-                verifiedAt,
-                verifiedNodes,
-                registered,
-                digests,
-                conditions);
+        return SnapshotRepositoryStatusBuilder.builder(this)
+                .ownRegistrations(digests)
+                .build();
     }
 }

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** The past and the next runs. */
 @JsonClassDescription("Past runs, and the next ones. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record SnapshotScheduleStatus(
         @JsonPropertyDescription("The metadata.generation to which this status belongs.")
         Long observedGeneration,
@@ -66,22 +68,7 @@ public record SnapshotScheduleStatus(
 
     /** The same after the indices of this drill were deleted. */
     public SnapshotScheduleStatus withClearedDrill(String restore) {
-        return new SnapshotScheduleStatus(
-                observedGeneration,
-                followed,
-                followedDrill,
-                lastScheduled,
-                lastSuccess,
-                lastFailure,
-                lastMissed,
-                lastProof,
-                lastFailedDrill,
-                lastDrillScheduled,
-                restore,
-                nextRun,
-                nextDrill,
-                kept,
-                conditions);
+        return SnapshotScheduleStatusBuilder.builder(this).clearedDrill(restore).build();
     }
 
     /** The times that count. */

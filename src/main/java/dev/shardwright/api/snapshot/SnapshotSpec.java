@@ -8,10 +8,12 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** What the snapshot contains, and where it is stored. */
 @JsonClassDescription("What the snapshot contains, and where it is stored.")
+@RecordBuilder
 public record SnapshotSpec(
         @Required
         @JsonPropertyDescription("The SnapshotRepository in which it is stored. It must be Ready and not read-only.")
@@ -71,19 +73,10 @@ public record SnapshotSpec(
     }
 
     public SnapshotSpec withDeletionPolicy(SnapshotDeletion policy) {
-        return new SnapshotSpec(
-                repositoryRef, indices, includeGlobalState, featureStates, ignoreUnavailable, partial, samples, policy);
+        return SnapshotSpecBuilder.builder(this).deletionPolicy(policy).build();
     }
 
     public SnapshotSpec withIndices(List<String> others) {
-        return new SnapshotSpec(
-                repositoryRef,
-                others,
-                includeGlobalState,
-                featureStates,
-                ignoreUnavailable,
-                partial,
-                samples,
-                deletionPolicy);
+        return SnapshotSpecBuilder.builder(this).indices(others).build();
     }
 }

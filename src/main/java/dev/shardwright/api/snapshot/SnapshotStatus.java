@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** The progress of a snapshot. */
 @JsonClassDescription("The progress and the result. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record SnapshotStatus(
         @JsonPropertyDescription("The metadata.generation to which this status belongs.")
         Long observedGeneration,
@@ -74,12 +76,11 @@ public record SnapshotStatus(
     }
 
     public static SnapshotStatus none() {
-        return new SnapshotStatus(
-                null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+        return SnapshotStatusBuilder.builder().build();
     }
 
     public SnapshotStatusBuilder toBuilder() {
-        return new SnapshotStatusBuilder(this);
+        return SnapshotStatusBuilder.builder(this);
     }
 
     /** A shard that failed. */

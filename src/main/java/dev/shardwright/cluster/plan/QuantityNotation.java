@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.Revision;
@@ -58,16 +59,11 @@ public final class QuantityNotation {
     }
 
     private static NodePool normalized(NodePool pool) {
-        return new NodePool(
-                pool.name(),
-                pool.replicas(),
-                pool.roles(),
-                normalized(pool.resources()),
-                pool.heap() == null ? null : Quantities.normalized(pool.heap()),
-                pool.storage(),
-                pool.config(),
-                normalized(pool.podTemplate()),
-                pool.autoscaling());
+        return NodePoolBuilder.builder(pool)
+                .resources(normalized(pool.resources()))
+                .heap(pool.heap() == null ? null : Quantities.normalized(pool.heap()))
+                .podTemplate(normalized(pool.podTemplate()))
+                .build();
     }
 
     private static ResourceRequirements normalized(ResourceRequirements resources) {

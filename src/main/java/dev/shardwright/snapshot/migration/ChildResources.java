@@ -7,9 +7,9 @@ import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationSpec.MigrationRepository;
 import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.S3Location;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
@@ -17,7 +17,7 @@ import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec.RepositoryDeletion;
-import dev.shardwright.api.snapshot.SnapshotSpec;
+import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -66,33 +66,30 @@ record ChildResources(Migration migration) {
 
     Snapshot snapshot(int round) {
         Snapshot snapshot = named(new Snapshot(), copy(round));
-        snapshot.setSpec(new SnapshotSpec(
-                new RepositoryRef(sourceRepository()),
-                spec().indices(),
-                false,
-                List.of(),
-                false,
-                false,
-                spec().verification() == Verification.CountsAndSamples ? SAMPLES : 0,
-                SnapshotDeletion.Retain));
+        snapshot.setSpec(SnapshotSpecBuilder.builder()
+                .repositoryRef(new RepositoryRef(sourceRepository()))
+                .indices(spec().indices())
+                .includeGlobalState(false)
+                .samples(spec().verification() == Verification.CountsAndSamples ? SAMPLES : 0)
+                .deletionPolicy(SnapshotDeletion.Retain)
+                .build());
         return snapshot;
     }
 
     /** The Restore of a round. The first copy overwrites nothing. Further rounds overwrite the first copy. */
     Restore restore(int round) {
         Restore restore = named(new Restore(), copy(round));
-        restore.setSpec(new RestoreSpec(
-                null,
-                new RepositoryRef(targetRepository()),
-                new SnapshotRef(copy(round)),
-                List.of(),
-                spec().rename(),
-                true,
-                spec().indexSettings(),
-                round == FIRST ? List.of() : List.of(BLOCK),
-                LifecyclePolicies.Keep, // the target replaces the source
-                round == FIRST ? Conflict.Fail : Conflict.Overwrite,
-                spec().verification()));
+        restore.setSpec(RestoreSpecBuilder.builder()
+                .repositoryRef(new RepositoryRef(targetRepository()))
+                .snapshotRef(new SnapshotRef(copy(round)))
+                .rename(spec().rename())
+                .includeAliases(true)
+                .indexSettings(spec().indexSettings())
+                .ignoreIndexSettings(round == FIRST ? List.of() : List.of(BLOCK))
+                .lifecyclePolicies(LifecyclePolicies.Keep) // the target replaces the source
+                .conflict(round == FIRST ? Conflict.Fail : Conflict.Overwrite)
+                .verification(spec().verification())
+                .build());
         return restore;
     }
 

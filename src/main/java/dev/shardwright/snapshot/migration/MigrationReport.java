@@ -56,7 +56,7 @@ final class MigrationReport {
 
     /** The Migration is about to make its first change. */
     MigrationStatus started() {
-        return at(next().started(text()), Phase.Registering);
+        return at(next().startedAt(text()), Phase.Registering);
     }
 
     /** The first copy is complete. The Migration ends here if there is no cutover. */
@@ -65,7 +65,11 @@ final class MigrationReport {
         MigrationStatusBuilder copied = next().documents(documents(restore))
                 .conditions(List.of(condition(COPIED, "True", compared::getReason, compared.getMessage())));
         return migration.getSpec().cutover() == null
-                ? succeeded(copied.at(Phase.Ended).finished(text()), "True", compared::getReason, compared.getMessage())
+                ? succeeded(
+                        copied.phase(Phase.Ended).finishedAt(text()),
+                        "True",
+                        compared::getReason,
+                        compared.getMessage())
                 : at(copied, Phase.Waiting);
     }
 
@@ -80,7 +84,7 @@ final class MigrationReport {
     MigrationStatus catchUpSnapshotting(CatchUpStatus progress) {
         CatchUpStatus next =
                 new CatchUpStatus(progress.round(), text(), progress.bytes(), progress.expectedBlockSeconds(), null);
-        return at(next().inRound(CopyRound.number(migration) + 1).catchUp(next), Phase.CatchUpSnapshotting);
+        return at(next().round(CopyRound.number(migration) + 1).catchUp(next), Phase.CatchUpSnapshotting);
     }
 
     /** The earlier rounds were short enough to block writes. */
@@ -118,11 +122,11 @@ final class MigrationReport {
         TreeSet<String> all = new TreeSet<>(before.blockedIndices());
         all.addAll(indices);
         String since = Optional.ofNullable(before.blockedAt()).orElse(text());
-        return at(next().blocked(since, List.copyOf(all)), Phase.Blocking);
+        return at(next().blockedAt(since).blockedIndices(List.copyOf(all)), Phase.Blocking);
     }
 
     MigrationStatus deltaSnapshotting(int round) {
-        return at(next().inRound(round), Phase.DeltaSnapshotting);
+        return at(next().round(round), Phase.DeltaSnapshotting);
     }
 
     /** The index was written to since it was counted. So writes to it are blocked, and it is copied again. */
@@ -150,7 +154,7 @@ final class MigrationReport {
 
     /** The source accepts writes again. */
     MigrationStatus reopened() {
-        MigrationStatusBuilder open = next().blocked(null, List.of());
+        MigrationStatusBuilder open = next().blockedAt(null).blockedIndices(List.of());
         return CatchUp.isStuck(migration)
                 ? at(open, Phase.Waiting, SnapshotReason.BlockTooLong, blockTooLong())
                 : at(open, Phase.Waiting);
@@ -160,7 +164,7 @@ final class MigrationReport {
 
     /** All documents are on the target, and the application is being switched. */
     MigrationStatus switching(Restore restore) {
-        return at(next().switched(text()).documents(documents(restore)), Phase.Switching);
+        return at(next().switchedAt(text()).documents(documents(restore)), Phase.Switching);
     }
 
     /** The last check was successful. The status has its time, so that it is always written. */
@@ -174,7 +178,7 @@ final class MigrationReport {
     }
 
     MigrationStatus switched() {
-        MigrationStatusBuilder ended = next().at(Phase.Switched).finished(text());
+        MigrationStatusBuilder ended = next().phase(Phase.Switched).finishedAt(text());
         return succeeded(
                 ended,
                 "True",
@@ -186,17 +190,17 @@ final class MigrationReport {
 
     /** The Migration has failed, and its changes are being set back, if there are any. */
     MigrationStatus rollingBack(Reason reason, String message) {
-        return succeeded(next().at(Phase.RollingBack).finished(null), "False", reason, message);
+        return succeeded(next().phase(Phase.RollingBack).finishedAt(null), "False", reason, message);
     }
 
     /** The source accepts writes again. */
     MigrationStatus writable() {
-        return stillFailed(next().at(Phase.RollingBack).blocked(null, List.of()));
+        return stillFailed(next().phase(Phase.RollingBack).blockedAt(null).blockedIndices(List.of()));
     }
 
     /** All changes were set back. */
     MigrationStatus rolledBack() {
-        return stillFailed(next().at(Phase.Ended).finished(text()).switched(null));
+        return stillFailed(next().phase(Phase.Ended).finishedAt(text()).switchedAt(null));
     }
 
     private MigrationStatus stillFailed(MigrationStatusBuilder failed) {
@@ -237,15 +241,16 @@ final class MigrationReport {
     }
 
     private MigrationStatus at(MigrationStatusBuilder next, Phase phase, Reason reason, String message) {
-        return succeeded(next.at(phase), UNKNOWN, reason, message);
+        return succeeded(next.phase(phase), UNKNOWN, reason, message);
     }
 
+    /** The last status, without what it was waiting for. */
     private MigrationStatusBuilder next() {
-        return new MigrationStatusBuilder(before)
-                .about(
-                        migration.getMetadata().getGeneration(),
-                        migration.getSpec().source().clusterName(),
-                        migration.getSpec().target().clusterName());
+        return Optional.ofNullable(before).orElseGet(MigrationStatus::none).toBuilder()
+                .observedGeneration(migration.getMetadata().getGeneration())
+                .source(migration.getSpec().source().clusterName())
+                .target(migration.getSpec().target().clusterName())
+                .waitingFor(null);
     }
 
     private CatchUpStatus exceeding(CatchUpStatus progress) {

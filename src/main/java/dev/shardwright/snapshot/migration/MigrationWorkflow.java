@@ -8,7 +8,6 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.api.snapshot.MigrationStatusBuilder;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -498,6 +497,6 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private MigrationStatus status() {
-        return Optional.ofNullable(migration().getStatus()).orElseGet(() -> new MigrationStatusBuilder(null).build());
+        return Optional.ofNullable(migration().getStatus()).orElseGet(MigrationStatus::none);
     }
 }

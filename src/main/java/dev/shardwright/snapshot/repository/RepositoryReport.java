@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import dev.shardwright.elasticsearch.BaseUrl;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.kubernetes.Conditions;
@@ -74,17 +75,13 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                         + ", which deletes no snapshot";
         String proof = (nodes == 1 ? "1 node has" : nodes + " nodes have")
                 + (resource.getSpec().readOnly() ? " read from it" : " written to it and read from it");
-        return new SnapshotRepositoryStatus(
-                generation(),
-                cluster(resource),
-                wanted.type(),
-                wanted.name(),
-                found.uuid().orElse(null),
-                Timestamps.text(at),
-                nodes,
-                wanted.digest(),
-                own.digests(),
-                conditions("True", SnapshotReason.Verified, proof + others));
+        return next().uuid(found.uuid().orElse(null))
+                .verifiedAt(Timestamps.text(at))
+                .verifiedNodes(nodes)
+                .registered(wanted.digest())
+                .ownRegistrations(own.digests())
+                .conditions(conditions("True", SnapshotReason.Verified, proof + others))
+                .build();
     }
 
     /**
@@ -102,18 +99,19 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
     }
 
     private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
-        Optional<SnapshotRepositoryStatus> before = written();
-        return new SnapshotRepositoryStatus(
-                generation(),
-                cluster(resource),
-                wanted.type(),
-                wanted.name(),
-                before.map(SnapshotRepositoryStatus::uuid).orElse(null),
-                before.map(SnapshotRepositoryStatus::verifiedAt).orElse(null),
-                before.map(SnapshotRepositoryStatus::verifiedNodes).orElse(null),
-                before.map(SnapshotRepositoryStatus::registered).orElse(null),
-                OwnRegistrations.of(resource).digests(),
-                conditions(ready, reason, message));
+        return next().ownRegistrations(OwnRegistrations.of(resource).digests())
+                .conditions(conditions(ready, reason, message))
+                .build();
+    }
+
+    private SnapshotRepositoryStatusBuilder next() {
+        return written()
+                .map(SnapshotRepositoryStatusBuilder::builder)
+                .orElseGet(SnapshotRepositoryStatusBuilder::builder)
+                .observedGeneration(generation())
+                .cluster(cluster(resource))
+                .type(wanted.type())
+                .repository(wanted.name());
     }
 
     private List<Condition> conditions(String ready, Reason reason, String message) {

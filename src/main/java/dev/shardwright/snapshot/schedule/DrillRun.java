@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
@@ -150,18 +151,18 @@ record DrillRun(Restore restore, Instant due) {
 
     /** @param cluster the name of the temporary cluster and of its repository; empty if the drill uses none */
     private static RestoreSpec spec(Optional<String> cluster, Drill drill, String snapshot, Rename rename) {
-        return new RestoreSpec(
-                cluster.map(ClusterRef::new).orElse(null),
-                cluster.map(RepositoryRef::new).orElse(null),
-                new SnapshotRef(snapshot),
-                drill.indices(),
-                rename,
-                cluster.isPresent(),
-                null,
-                cluster.isPresent() ? PLACEMENT : List.of(),
-                LifecyclePolicies.Remove,
-                Conflict.Fail,
-                Verification.Counts);
+        return RestoreSpecBuilder.builder()
+                .clusterRef(cluster.map(ClusterRef::new).orElse(null))
+                .repositoryRef(cluster.map(RepositoryRef::new).orElse(null))
+                .snapshotRef(new SnapshotRef(snapshot))
+                .indices(drill.indices())
+                .rename(rename)
+                .includeAliases(cluster.isPresent())
+                .ignoreIndexSettings(cluster.isPresent() ? PLACEMENT : List.of())
+                .lifecyclePolicies(LifecyclePolicies.Remove)
+                .conflict(Conflict.Fail)
+                .verification(Verification.Counts)
+                .build();
     }
 
     /**

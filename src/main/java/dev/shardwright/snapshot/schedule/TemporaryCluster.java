@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.snapshot.ClusterRef;
 import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
@@ -129,17 +130,17 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
     private static ElasticClusterSpec spec(ThrowAwayCluster wanted, ElasticClusterSpec model) {
         Optional<NodePool> data =
                 model.nodePools().stream().filter(NodePool::holdsShards).findFirst();
-        NodePool pool = new NodePool(
-                POOL,
-                wanted.replicas(),
-                List.of(NodeRole.MASTER, NodeRole.DATA, NodeRole.INGEST),
-                wanted.resources(),
-                null,
-                wanted.storage(),
-                data.map(NodePool::config).orElse(Map.of()),
-                data.map(NodePool::podTemplate)
+        NodePool pool = NodePoolBuilder.builder()
+                .name(POOL)
+                .replicas(wanted.replicas())
+                .roles(List.of(NodeRole.MASTER, NodeRole.DATA, NodeRole.INGEST))
+                .resources(wanted.resources())
+                .storage(wanted.storage())
+                .config(data.map(NodePool::config).orElse(Map.of()))
+                .podTemplate(data.map(NodePool::podTemplate)
                         .map(PodTemplateResources::removedFrom)
-                        .orElse(Map.of()));
+                        .orElse(Map.of()))
+                .build();
         return model.temporary(pool);
     }
 }

@@ -29,9 +29,10 @@ class MigrationDeletionTest {
     private static Migration at(Phase phase, String spec) {
         return Migrations.with(
                 Migrations.migration(spec),
-                new MigrationStatusBuilder(null)
-                        .at(phase)
-                        .blocked("then", List.of("logs"))
+                MigrationStatusBuilder.builder()
+                        .phase(phase)
+                        .blockedAt("then")
+                        .blockedIndices(List.of("logs"))
                         .build());
     }
 
@@ -169,9 +170,10 @@ class MigrationDeletionTest {
                 .toList();
         Migration migration = Migrations.with(
                 Migrations.migration(),
-                new MigrationStatusBuilder(null)
-                        .at(Phase.Switched)
-                        .blocked("then", indices)
+                MigrationStatusBuilder.builder()
+                        .phase(Phase.Switched)
+                        .blockedAt("then")
+                        .blockedIndices(indices)
                         .build());
         List<String> events = MigrationDeletion.leftBlocked(migration);
         assertThat(events).hasSizeBetween(2, 10).allSatisfy(e -> assertThat(e)

@@ -5,7 +5,6 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.api.snapshot.MigrationStatusBuilder;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
@@ -85,7 +84,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
     // ---- what can be seen
 
     final MigrationStatus status() {
-        return Optional.ofNullable(resource.getStatus()).orElseGet(() -> new MigrationStatusBuilder(null).build());
+        return Optional.ofNullable(resource.getStatus()).orElseGet(MigrationStatus::none);
     }
 
     final Phase phase() {
