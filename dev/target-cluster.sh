@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Brings up the Kubernetes that was asked for (CLUSTER=local|kind|existing), puts the operator's image on it, installs the
-# operator. Sourced by demo and e2e, which then have KUBECONFIG and kubectl.
+# Starts the selected Kubernetes (CLUSTER=local|kind|existing), loads the operator's image, and installs the operator.
+# demo, e2e and bench source this file, and then have KUBECONFIG and kubectl.
 DEV=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=$(dirname "$DEV")
 # shellcheck source=dev/lib/output.sh
@@ -12,7 +12,7 @@ cluster_up() {
   case $CLUSTER in
     local)
       step "starting the local Kubernetes (dev/cluster up)"
-      # The images of Elasticsearch under their official names; made once, kept in the cache.
+      # Builds the Elasticsearch images with their official names. They are built once and cached.
       for version in $ELASTICSEARCH; do "$DEV/images/build" "${ELASTICSEARCH_IMAGE:-elasticsearch}" "$version" >/dev/null; done
       "$DEV/cluster" up
       KUBECONFIG=$("$DEV/cluster" kubeconfig)
@@ -51,7 +51,7 @@ operator_image() {
   esac
 }
 
-# The images that only some tests need. The tests themselves load them when the first one asks.
+# Builds the images that only some tests need. The first test that needs an image loads it.
 test_images() {
   local image version
   [ "$CLUSTER" = local ] || return 0
@@ -60,16 +60,16 @@ test_images() {
   for version in $KIBANA; do "$DEV/images/build" kibana "$version" >/dev/null; done
 }
 
-# Takes the folder to install from: by default what the README tells users to apply.
+# The argument is the folder to install from. The default is the folder that the README names.
 operator_install() {
   local manifests=${1:-deploy/manifests} earlier
   step "installing the CRDs and the operator (kubectl apply -k $manifests)"
   earlier=$(kubectl -n shardwright-system get deployment shardwright-operator --ignore-not-found --output name)
-  # The manifests name the released image; here the one just built.
+  # Replaces the released image in the manifests with $IMAGE.
   kubectl kustomize "$ROOT/$manifests" \
     | sed "s#image: ghcr.io/shardwright/shardwright:.*#image: $IMAGE#" \
     | kubectl apply --server-side -f -
-  # The tag is the same for every build: the pods must be made anew to take it.
+  # Every build has the same tag, so the pods must be recreated to use the new image.
   [ -z "$earlier" ] || kubectl -n shardwright-system rollout restart deployment shardwright-operator >/dev/null
   kubectl -n shardwright-system rollout status deployment shardwright-operator --timeout=180s
 }

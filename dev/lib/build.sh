@@ -1,8 +1,8 @@
-# Puts the cluster's programs into the cache: the official ones, or else Kubernetes from conda-forge, with etcd and CoreDNS built from dev/go.
-# Prometheus, for tests, is official too, or else of Debian.
+# Puts the cluster's programs into the cache. Uses the official releases if they are reachable. Otherwise, Kubernetes
+# comes from conda-forge, etcd and CoreDNS are built from dev/go, and Prometheus (for tests) comes from Debian.
 # shellcheck shell=bash
 
-# go_version MODULE PACKAGE: of the Go package that a module is built around.
+# go_version MODULE PACKAGE: the version of PACKAGE that the module in dev/go requires.
 go_version() { awk -v package="$2" '$1 == package || $2 == package {for (i = 1; i <= NF; i++) if ($i ~ /^v[0-9]/) {print $i; exit}}' "$DEV/go/$1/go.mod"; }
 
 KUBERNETES=v1.34.3
@@ -14,7 +14,7 @@ KUBE_PROGRAMS="etcd kube-apiserver kube-controller-manager kube-scheduler kube-p
 
 CHECKSUMS=${SHARDWRIGHT_CHECKSUMS:-$DEV/lib/checksums}
 
-# build [PROGRAM...]: gets those programs that are missing; without arguments everything that `up` needs.
+# build [PROGRAM...]: downloads or builds the missing programs. Without arguments: all programs that `up` needs.
 build() {
   local program
   for program in ${*:-$KUBE_PROGRAMS}; do
@@ -35,14 +35,15 @@ build() {
   done
 }
 
-# online: whether the site of Kubernetes answers within 3 seconds.
+# online: whether dl.k8s.io responds within 3 seconds.
 online() {
   install_packages "curl:curl /etc/ssl/certs/ca-certificates.crt:ca-certificates"
   ONLINE=${ONLINE:-$(curl -sfL --max-time 3 -o /dev/null "$SITES/dl.k8s.io/release/$KUBERNETES/bin/linux/amd64/kubectl.sha256" && echo yes || echo no)}
   [ "$ONLINE" = yes ]
 }
 
-# into_cache COMMAND...: COMMAND makes programs aside, in the current folder, so that an interruption leaves no half program.
+# into_cache COMMAND...: runs COMMAND in a temporary folder, and moves the programs that it creates into the cache. An
+# interruption then leaves no incomplete program in the cache.
 into_cache() {
   mkdir -p "$CACHE_KUBE"
   aside=$(mktemp -d "$CACHE_KUBE/.making-XXXXXX")
@@ -53,7 +54,7 @@ into_cache() {
   mv ./* "$CACHE_KUBE/"
 }
 
-# A program with a version in its name, such as helm-v4.2.0, has none in its archive.
+# If the name has a version, such as helm-v4.2.0, the file in the archive has the name without the version.
 get_official() {
   local arch name=${1%-v[0-9]*}
   arch=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
@@ -71,7 +72,7 @@ get_official() {
   fi
 }
 
-# get_from_debian PACKAGE: its programs. Installing the package would start a service.
+# get_from_debian PACKAGE: extracts the programs of the package. Installing it would start a service.
 get_from_debian() {
   command -v apt-get >/dev/null || die "$1 is missing: set SHARDWRIGHT_SITES to a mirror of github.com and dl.k8s.io"
   if can_install; then apt-get update -q; fi
@@ -80,7 +81,7 @@ get_from_debian() {
   rm ./*.deb
 }
 
-# All packages of Kubernetes at once: which program is in which has changed before.
+# Gets all Kubernetes packages at once, because programs have moved between the packages in the past.
 get_from_conda_forge() {
   case $1 in
     helm-*)
@@ -91,7 +92,8 @@ get_from_conda_forge() {
   esac
 }
 
-# conda_programs NAME: the programs of all packages in dev/lib/checksums whose names begin so, into the current folder.
+# conda_programs NAME: extracts into the current folder the programs of all packages in dev/lib/checksums whose names
+# start with NAME.
 conda_programs() {
   local address packages
   packages=$(awk -v path="/conda-forge/linux-$(uname -m | sed 's/x86_64/64/')/$1" '$2 ~ path {print $2}' "$CHECKSUMS")
@@ -103,7 +105,8 @@ conda_programs() {
   done
 }
 
-# download ADDRESS: into the current folder. It is compared with the checksum written here, or else with the one beside it.
+# download ADDRESS: downloads into the current folder, and verifies the checksum from dev/lib/checksums, or from
+# ADDRESS.sha256 if it is not listed there.
 download() {
   local sum
   sum=$(awk -v address="$1" '$2 == address {print $1}' "$CHECKSUMS")

@@ -6,10 +6,10 @@
 
 CACHE=${SHARDWRIGHT_CACHE:-$HOME/.cache/shardwright}
 STATE=/var/lib/shardwright-dev     # everything that should survive a crash: keys, etcd, images, volumes, logs
-RUN=/run/shardwright-dev           # sockets and mounts: a short path, a unix socket's name has 108 bytes
-CGROUP=shardwright-dev             # our branch of every cgroup hierarchy
+RUN=/run/shardwright-dev           # sockets and mounts: short, because a Unix socket path is limited to 108 bytes
+CGROUP=shardwright-dev             # our subtree in every cgroup hierarchy
 CHAIN=SHARDWRIGHT-DEV              # our iptables chains
-MARK=SHARDWRIGHT_DEV_PROCESS       # environment variable that tells our processes from everybody else's
+MARK=SHARDWRIGHT_DEV_PROCESS       # environment variable that identifies our processes
 
 # SHARDWRIGHT_SITES is a mirror: it has https://dl.k8s.io/... at SHARDWRIGHT_SITES/dl.k8s.io/...
 SITES=${SHARDWRIGHT_SITES:-https:/}
@@ -24,7 +24,7 @@ node_ip() { echo "10.244.0.$((10 + $1))"; }
 ADMIN_CONFIG=$STATE/kubeconfig/admin
 AUDIT_LOG=$STATE/log/audit.log
 
-# wait_for SECONDS WHAT COMMAND...: until COMMAND succeeds.
+# wait_for SECONDS WHAT COMMAND...: repeats COMMAND until it succeeds.
 wait_for() {
   local until=$((SECONDS + $1)) what=$2
   shift 2
@@ -34,16 +34,17 @@ wait_for() {
   done
 }
 
-# Our processes are known by a variable in their environment, not by pid files: a file may outlive its
-# process and name a stranger's. A daemon hands the mark on to its children, such as containerd's shims.
-# pids NAME: the daemon NAME and its children.
+# An environment variable identifies our processes. Pid files are not used, because a stale file can name an unrelated
+# process. The children of a daemon, such as containerd's shims, inherit the variable.
+# pids NAME: prints the process ids of the daemon NAME and its children.
 pids() {
   grep -lzxF "$MARK=$1" /proc/[0-9]*/environ 2>/dev/null | cut -d/ -f3 || true
 }
 all_pids() {
   grep -lzE "^$MARK=" /proc/[0-9]*/environ 2>/dev/null | cut -d/ -f3 || true
 }
-# running NAME PROGRAM: whether NAME's own process (not a child it left behind) is alive. A script's name follows its interpreter's.
+# running NAME PROGRAM: whether the daemon NAME itself is running, not only a child. For a script, PROGRAM is the second
+# word of the command line, after the interpreter.
 running() {
   local pid program
   for pid in $(pids "$1"); do
@@ -54,7 +55,8 @@ running() {
   return 1
 }
 
-# start NAME COMMAND...: as a daemon with a log, unless it runs already. Descriptor 9 is the lock of this command.
+# start NAME COMMAND...: starts COMMAND as a daemon with a log, unless it is running. Closes descriptor 9, which is the
+# lock of dev/cluster.
 start() {
   local name=$1
   shift
@@ -69,15 +71,15 @@ start() {
   ) &
 }
 
-# end PIDS: kills and waits, up to 10 s, for what still runs keeps its ports and files. Nothing here needs to end in an
-# orderly way: a cluster that goes down is thrown away, and a node that is lost is lost at once.
+# end PIDS: kills the processes and waits up to 10 s, because a running process keeps its ports and files. No graceful
+# shutdown is needed: a removed cluster is not used again, and the loss of a node is sudden.
 end() {
   local left=$1 pid rest
   for pid in $left; do kill -s KILL "$pid" 2>/dev/null || true; done
   for _ in $(seq 100); do
     rest=
     for pid in $left; do
-      # A zombie has ended; its parent just has not asked yet.
+      # A zombie process counts as ended.
       if grep -q '^State:[[:space:]]*[^ZX]' "/proc/$pid/status" 2>/dev/null; then rest="$rest $pid"; fi
     done
     left=$rest
@@ -87,7 +89,7 @@ end() {
   die "these processes do not end:$left"
 }
 
-# Unmounts all that is mounted at or below a folder, deepest first.
+# Unmounts everything at or below a folder, deepest first.
 unmount_below() {
   local point
   awk -v at="$1" '$5 == at || index($5, at "/") == 1 {print $5}' /proc/self/mountinfo | sort -r |

@@ -10,7 +10,7 @@ api_ready() { [ -f "$ADMIN_CONFIG" ] && kubectl --request-timeout=5s get --raw /
 control_plane_up() {
   local pki=$STATE/pki config=$STATE/kubeconfig kube=$CACHE_KUBE etcd=http://127.0.0.1:12379
   mkdir -p "$STATE/log" "$STATE/volumes"
-  # No fsync: this etcd's data need not outlive the machine.
+  # No fsync: the data of this etcd does not need to survive a crash of the machine.
   start etcd "$kube/etcd" --name shardwright-dev --data-dir "$STATE/etcd" --unsafe-no-fsync --log-level warn \
     --listen-client-urls "$etcd" --advertise-client-urls "$etcd" --listen-peer-urls http://127.0.0.1:12380 \
     --initial-advertise-peer-urls http://127.0.0.1:12380 --initial-cluster shardwright-dev=http://127.0.0.1:12380
@@ -27,7 +27,7 @@ control_plane_up() {
     --cluster-signing-cert-file "$pki/ca.crt" --cluster-signing-key-file "$pki/ca.key" --leader-elect=false \
     --node-monitor-grace-period 30s --bind-address 127.0.0.1 --profiling=false
   start kube-scheduler "$kube/kube-scheduler" --kubeconfig "$config/kube-scheduler" --leader-elect=false --bind-address 127.0.0.1 --profiling=false
-  # It leaves the host's connection tracking and the loopback network alone.
+  # kube-proxy does not change the host's connection tracking or the loopback network.
   start kube-proxy "$kube/kube-proxy" --kubeconfig "$config/kube-proxy" --hostname-override node-1 --proxy-mode iptables --iptables-localhost-nodeports=false \
     --cluster-cidr "$POD_CIDR" --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0 \
     --healthz-bind-address 127.0.0.1:10256 --metrics-bind-address 127.0.0.1:10249
@@ -37,7 +37,7 @@ control_plane_up() {
   kubectl apply -f "$DEV/manifests/storage-class.yaml" >/dev/null
 }
 
-# Names answer as the API server has them: no cache, and a short life in those of clients.
+# DNS records follow the API server immediately: no cache, and a short TTL for clients.
 corefile() {
   cat <<X
 .:53 {

@@ -1,12 +1,12 @@
 # What the cluster changes on the host itself: kernel settings, addresses, routes, iptables rules and cgroups.
 # shellcheck shell=bash
 
-# Settings that kubelet, kube-proxy, this script or a workload change. What they were is put back by `down`.
+# Settings that kubelet, kube-proxy, this script or a workload change. `down` restores their values.
 KEPT_SYSCTLS="vm/max_map_count vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops
   kernel/keys/root_maxkeys kernel/keys/root_maxbytes net/ipv4/ip_forward net/ipv4/conf/all/route_localnet
   net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-iptables net/netfilter/nf_conntrack_max
   net/netfilter/nf_conntrack_tcp_be_liberal"
-# Folders whose place is fixed in kubelet, containerd or the CNI library, shared with any other cluster on this host.
+# Folders with fixed paths in kubelet, containerd or the CNI library. Other clusters on this host share them.
 SHARED_FOLDERS="/run/containerd /var/lib/kubelet /var/lib/cni /var/log/containers"
 
 remember_host() {
@@ -34,7 +34,7 @@ restore_host() {
   done <"$STATE/host"
 }
 
-# add_rule TABLE CHAIN RULE...: appends once.
+# add_rule TABLE CHAIN RULE...: appends the rule unless it exists.
 add_rule() {
   local table=$1 chain=$2
   shift 2
@@ -47,7 +47,7 @@ host_network_up() {
   ip address replace "$API_IP/32" dev lo
   ip address replace "$DNS_IP/32" dev lo
   for i in $(seq "$1"); do ip address replace "$(node_ip "$i")/32" dev lo; done
-  # A packet for a pod that is gone ends here, silently, as it does when its node is lost.
+  # Silently drops packets for pods that no longer exist, as happens when a node is lost.
   ip route replace blackhole "$POD_CIDR"
   iptables -w -N "$CHAIN" 2>/dev/null || true
   iptables -w -t nat -N "$CHAIN" 2>/dev/null || true
@@ -55,7 +55,7 @@ host_network_up() {
   iptables -w -t nat -C POSTROUTING -j "$CHAIN" 2>/dev/null || iptables -w -t nat -A POSTROUTING -j "$CHAIN"
   add_rule filter "$CHAIN" -s "$POD_CIDR" -j ACCEPT
   add_rule filter "$CHAIN" -d "$POD_CIDR" -j ACCEPT
-  # Pods see each other by their own addresses; the world outside sees the host's.
+  # Traffic between pods keeps the pod addresses. Traffic to other destinations gets the address of the host.
   add_rule nat "$CHAIN" -s "$POD_CIDR" ! -d "$POD_CIDR" -j MASQUERADE
 }
 
@@ -72,8 +72,8 @@ host_network_down() {
     while read -r address; do ip address del "$address" dev lo; done
 }
 
-# What kube-proxy made: the jumps into its chains, then the chains, in one step per table.
-# `kube-proxy --cleanup` leaves KUBE-FIREWALL behind.
+# Removes the rules of kube-proxy: the jumps into its chains, then the chains, in one step per table.
+# `kube-proxy --cleanup` does not remove KUBE-FIREWALL.
 proxy_rules_down() {
   local tool table rules
   for tool in iptables ip6tables; do
@@ -91,14 +91,14 @@ proxy_rules_down() {
 
 cgroup_v2() { [ -f /sys/fs/cgroup/cgroup.controllers ]; }
 
-# Every hierarchy gets our branch and the nodes' below it.
+# Creates our cgroup in every hierarchy, with the cgroup of the node below it.
 cgroup_up() {
   local root leaf file
   if cgroup_v2; then
     leaf=/sys/fs/cgroup/$CGROUP/node-$1
     mkdir -p "$leaf"
     for root in /sys/fs/cgroup "/sys/fs/cgroup/$CGROUP" "$leaf"; do
-      # One by one: a controller that is missing must not keep the others away.
+      # Enables each controller separately, so that a missing one does not block the others.
       for file in cpu cpuset memory io pids hugetlb; do
         echo "+$file" >"$root/cgroup.subtree_control" 2>/dev/null || true
       done
@@ -117,8 +117,8 @@ cgroup_up() {
   done
 }
 
-# The cgroup of the control plane, containerd and kubelet, which weighs as much as the pods of three nodes: nodes that start
-# would otherwise leave the API server so little of the processors that a request takes over ten seconds.
+# The cgroup of the control plane, containerd and kubelet. Its CPU weight equals that of the pods of three nodes.
+# Otherwise, starting nodes use so much CPU that a request to the API server takes over ten seconds.
 daemons_cgroup_up() {
   if cgroup_v2; then
     mkdir -p "/sys/fs/cgroup/$CGROUP/daemons"
@@ -127,26 +127,27 @@ daemons_cgroup_up() {
     [ ! -w "/sys/fs/cgroup/$CGROUP/daemons/cpu.weight" ] || echo 300 >"/sys/fs/cgroup/$CGROUP/daemons/cpu.weight"
   elif [ -w /sys/fs/cgroup/cpu/cgroup.procs ]; then
     mkdir -p "/sys/fs/cgroup/cpu/$CGROUP/daemons"
-    # Beside our branch every thread of the host counts by itself: with the default, all of it would weigh one.
+    # Each host thread outside our cgroup has its own weight. By default, our whole cgroup would get the weight of one
+    # thread.
     echo 4096 >"/sys/fs/cgroup/cpu/$CGROUP/cpu.shares"
     echo 3072 >"/sys/fs/cgroup/cpu/$CGROUP/daemons/cpu.shares"
   fi
 }
 
-# The calling shell, and what it becomes, weighs with the daemons.
+# Moves the calling shell, and the program that it executes, into the cgroup of the daemons.
 enter_daemons_cgroup() {
   local folder=/sys/fs/cgroup/cpu/$CGROUP/daemons
   ! cgroup_v2 || folder=/sys/fs/cgroup/$CGROUP/daemons
   [ ! -w "$folder/cgroup.procs" ] || echo "$BASHPID" >"$folder/cgroup.procs" 2>/dev/null || true
 }
 
-# cgroup_pids [node-N]: every process in our branch, or in one node's part of it. One that this PID namespace cannot
-# see is listed as 0, which kill would take for the caller's own group.
+# cgroup_pids [node-N]: prints every process in our cgroup, or in that of one node. Omits 0, which stands for a process
+# outside this PID namespace: kill would interpret it as the caller's process group.
 cgroup_pids() {
   find /sys/fs/cgroup -path "*/$CGROUP${1:+/$1}/*" -name cgroup.procs -exec cat {} + 2>/dev/null | sort -un | sed '/^0$/d'
 }
 
-# cgroup_down [node-N]: removes the branch, which must be empty by now.
+# cgroup_down [node-N]: removes our cgroup, or that of one node. It must be empty.
 cgroup_down() {
   find /sys/fs/cgroup -depth -type d \( -path "*/$CGROUP${1:+/$1}" -o -path "*/$CGROUP${1:+/$1}/*" \) -exec rmdir {} + 2>/dev/null || true
 }

@@ -4,7 +4,7 @@
 PAUSE_IMAGE=localhost/shardwright-dev/pause:1
 IMAGES=$CACHE/images
 
-# load_on N TAR...: imports those images that the node does not have as they are.
+# load_on N TAR...: imports the images that are missing or different on the node.
 load_on() {
   local n=$1 tar ref id
   shift
@@ -18,14 +18,14 @@ load_on() {
   done
 }
 
-# has_image N REF ID: whether REF is there and its manifest names the configuration ID.
+# has_image N REF ID: whether REF exists and its manifest references the configuration ID.
 has_image() {
   local digest
   digest=$(ctr_on "$1" images list "name==$2" | awk 'NR == 2 {print $3}')
   [ -n "$digest" ] && ctr_on "$1" content get "$digest" 2>/dev/null | grep -q "$3"
 }
 
-# load TAR...: into all nodes at once.
+# load TAR...: loads the images into all nodes in parallel.
 load() {
   local tar i job jobs=()
   for tar in "$@"; do [ -f "$tar" ] || die "no such file: $tar"; done

@@ -37,7 +37,7 @@ up() {
   daemons_cgroup_up
   say "created keys, addresses and routes"
 
-  # Images go into the nodes while the control plane starts.
+  # Loads the images into the nodes while the control plane starts.
   for i in $(seq "$want"); do containerd_up "$i"; done
   for i in $(seq "$want"); do wait_for 60 "containerd of node-$i" containerd_answers "$i"; done
   say "started containerd on $want nodes"
@@ -58,7 +58,7 @@ up() {
 
 down() {
   local i
-  # Nodes that a broken state file does not know are found by their folders.
+  # Finds nodes by their folders and processes, because the state file can be damaged.
   for i in $(seq 9); do
     [ -d "$STATE/node-$i" ] || [ -d "$RUN/node-$i" ] || [ -n "$(pids "containerd-$i")$(pids "kubelet-$i")" ] || continue
     node_remove "$i"
@@ -76,7 +76,7 @@ down() {
   say "removed the cluster"
 }
 
-# Files of ours in folders that other clusters on this host may share.
+# Removes our files from folders that other clusters on this host may share.
 shared_files_down() {
   local file socket=/var/lib/kubelet/device-plugins/kubelet.sock
   forget_networks shardwright-dev
@@ -84,11 +84,11 @@ shared_files_down() {
     [ -L "$file" ] || continue
     case $(readlink "$file") in "$STATE"/*) rm -f "$file" ;; esac
   done
-  # All kubelets of a host use this one name: another cluster's may be listening.
+  # All kubelets on a host use this socket path. A kubelet of another cluster may be listening on it.
   grep -q " $socket\$" /proc/net/unix || rm -f "$socket"
 }
 
-# told NAME COMMAND...: prints whether COMMAND holds for NAME, and keeps count of those that do not run.
+# told NAME COMMAND...: prints whether NAME runs according to COMMAND, and counts the parts that do not run.
 told() {
   local name=$1 state=runs
   shift
@@ -128,7 +128,7 @@ start_node() {
   containerd_up "$1"
   wait_for 60 "containerd of node-$1" containerd_answers "$1"
   kubelet_up "$1"
-  # A node that was down for less than the grace period still passes for ready: ask its kubelet.
+  # A node that was down for less than the grace period is still reported as ready, so check its kubelet.
   wait_for 60 "the kubelet of node-$1" kubectl get --raw "/api/v1/nodes/node-$1/proxy/healthz"
   wait_for 120 "node-$1 to be ready" node_ready "$1"
   say "started node-$1"

@@ -1,4 +1,4 @@
-# A node: a containerd and a kubelet with sockets, folders, addresses and cgroups of their own.
+# A node: a containerd and a kubelet with their own sockets, folders, addresses and cgroups.
 # shellcheck shell=bash
 
 ctr_on() { local n=$1; shift; ctr --address "$RUN/node-$n/containerd.sock" --namespace k8s.io "$@"; }
@@ -6,7 +6,7 @@ ctr_on() { local n=$1; shift; ctr --address "$RUN/node-$n/containerd.sock" --nam
 node_ready() { [ "$(kubectl get node "node-$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = True ]; }
 node_runs() { running "containerd-$1" containerd && running "kubelet-$1" kubelet; }
 
-# What a dead containerd left: containers without a manager, their mounts and network namespaces.
+# Removes the leftovers of a killed containerd: its containers, their mounts and network namespaces.
 clear_leftovers() {
   local name=node-$1 socket
   end "$(pids "kubelet-$1") $(pids "containerd-$1") $(cgroup_pids "$name")"
@@ -19,7 +19,7 @@ clear_leftovers() {
   rm -rf "${RUN:?}/$name"
 }
 
-# forget_networks NAME: the CNI library's notes on the pods of a network, and on the loopback devices of the same pods.
+# forget_networks NAME: deletes the cached CNI results for the pods of a network and for their loopback devices.
 forget_networks() {
   local note pod
   for note in /var/lib/cni/results/"$1"-*-eth0; do
@@ -32,12 +32,12 @@ containerd_up() {
   local name=node-$1 dir=$STATE/node-$1 run=$RUN/node-$1
   if running "containerd-$1" containerd; then return 0; fi
   clear_leftovers "$1"
-  # Leases of pods whose network namespaces are gone.
+  # Deletes the IP leases of pods whose network namespaces no longer exist.
   rm -rf "$dir/ipam"
   forget_networks "shardwright-dev-$1"
   mkdir -p "$dir/cni" "$run"
-  # Point to point: every packet passes the host's routing, so service addresses work between pods of one node as well,
-  # whether or not the kernel shows bridged packets to iptables.
+  # Point to point: the host routes every packet. Service addresses therefore also work between pods on one node, even
+  # if the kernel does not pass bridged packets to iptables.
   cat >"$dir/cni/10-pods.conflist" <<X
 {"cniVersion": "0.4.0", "name": "shardwright-dev-$1", "plugins": [
   {"type": "ptp", "ipMasq": false, "ipam": {"type": "host-local", "dataDir": "$dir/ipam",
@@ -53,7 +53,7 @@ disabled_plugins = ["io.containerd.internal.v1.opt", "io.containerd.internal.v1.
   address = "$run/containerd.sock"
 [plugins."io.containerd.grpc.v1.cri"]
   sandbox_image = "$PAUSE_IMAGE"
-  # Without CAP_SYS_RESOURCE no process may make itself a less likely victim.
+  # Without CAP_SYS_RESOURCE, a process cannot lower its OOM score.
   restrict_oom_score_adj = true
   netns_mounts_under_state_dir = true
   stream_server_address = "$(node_ip "$1")"
@@ -79,7 +79,7 @@ kubelet_up() {
   mkdir -p "$dir/kubelet" "$dir/pod-logs"
   cgroup_up "$1"
   echo "nameserver $DNS_IP" >"$STATE/resolv.conf"
-  # Ports as usual, on the node's own address.
+  # Uses the default ports, on the node's own address.
   cat >"$dir/kubelet.yaml" <<X
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
@@ -113,7 +113,7 @@ X
 
 has_cap_sys_resource() { (( 0x$(awk '/^CapEff/ {print $2}' /proc/self/status) >> 24 & 1 )); }
 
-# The loss of a node: all its processes at once, nothing in an orderly way.
+# Simulates the loss of a node: kills all its processes without a graceful shutdown.
 node_down() {
   end "$(pids "kubelet-$1")"
   clear_leftovers "$1"

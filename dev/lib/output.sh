@@ -1,8 +1,8 @@
-# What a person sees of a command: one line for each step, with the time since it began. Details go into a log.
-# For every bash from 3.2 on: macOS has no newer one.
+# The output of a command: one line for each step, with the elapsed time. Details are written to a log.
+# Works with bash 3.2, because macOS has no newer version.
 # shellcheck shell=bash
 
-# The scripts that a command calls share its clock and its log.
+# The scripts that a command calls share its start time and its log.
 export SHARDWRIGHT_BEGAN=${SHARDWRIGHT_BEGAN:-$(date +%s)}
 
 say() { printf '%4ds  %s\n' $(($(date +%s) - SHARDWRIGHT_BEGAN)) "$*" >&2; }
@@ -14,8 +14,8 @@ new_log() {
   : >"$SHARDWRIGHT_LOG"
 }
 
-# details WHAT COMMAND...: runs COMMAND with its output in the log, of which a terminal shows the last line meanwhile.
-# A COMMAND that fails ends the script.
+# details WHAT COMMAND...: runs COMMAND and writes its output to the log. A terminal shows the latest line.
+# If COMMAND fails, the script exits.
 details() {
   local what=$1 code display traps
   shift
@@ -28,7 +28,7 @@ details() {
   fi
   traps=$(trap -p ERR)
   trap - ERR
-  # Not as part of a condition: there the command would go on after an error.
+  # Do not run this inside a condition: bash would ignore set -e there.
   set +e
   (eval "$traps"; set -e; "$@") >>"$SHARDWRIGHT_LOG" 2>&1 </dev/null
   code=$?
@@ -40,7 +40,7 @@ details() {
     printf '\r\033[K' >&2
   fi
   [ $code = 0 ] && return
-  # The end of what it said.
+  # Prints the last lines of the command's output.
   tr '\r' '\n' <"$SHARDWRIGHT_LOG" | awk '/^== / {said = ""} {said = said "       " $0 "\n"} END {printf "%s", said}' | tail -n 15 >&2
   die "failed: $what; see $SHARDWRIGHT_LOG"
 }
@@ -50,7 +50,7 @@ show_progress() {
   width=$(stty size <&2 | cut -d ' ' -f 2)
   [ "$width" -gt 0 ] || width=80
   while kill -0 $$ 2>/dev/null; do
-    # Progress bars draw over their line by a carriage return.
+    # Progress bars overwrite their line with a carriage return.
     line=$(tail -c 1000 "$SHARDWRIGHT_LOG" | tr '\r' '\n' | LC_ALL=C tr -cd '[:print:]\n' | grep . | tail -n 1)
     line="       $((SECONDS - began)) s: $line"
     printf '\r\033[K%s' "${line:0:$((width - 1))}" >&2

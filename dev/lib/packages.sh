@@ -8,7 +8,7 @@ BUILD_PACKAGES="gcc:gcc /usr/include/stdio.h:libc6-dev /etc/ssl/certs/ca-certifi
 GO_PACKAGES="go:golang-go /etc/ssl/certs/ca-certificates.crt:ca-certificates"
 IMAGE_PACKAGES="curl:curl tini:tini unzip:unzip mvn:maven"
 
-# missing_packages LIST: the packages of LIST whose program or file is not there.
+# missing_packages LIST: the packages of LIST whose program or file does not exist.
 missing_packages() {
   local entry
   for entry in $1; do
@@ -33,7 +33,7 @@ can_install() { [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; }
 
 apt_install() {
   if [ ! -e /usr/sbin/policy-rc.d ]; then
-    # policy-rc.d is how Debian is told that no service may start: our containerds are not Debian's.
+    # policy-rc.d prevents packages from starting services. We start our own containerd processes.
     trap 'rm -f /usr/sbin/policy-rc.d' EXIT
     printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d
     chmod +x /usr/sbin/policy-rc.d
@@ -42,7 +42,7 @@ apt_install() {
   DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$@"
 }
 
-# The Go modules name the oldest Go that builds them; Go from 1.21 on refuses or fetches a newer one by itself.
+# The Go modules declare their minimum Go version. Go 1.21 and later checks it, and fails or downloads a newer Go.
 check_go() {
   local have
   have=$(go env GOVERSION 2>/dev/null) || die "Go does not run"

@@ -1,15 +1,15 @@
-# Keys, certificates and the kubeconfig files made of them. Made once per cluster.
+# Keys, certificates and the kubeconfig files that contain them. They are created once per cluster.
 # shellcheck shell=bash
 
 # certificate NAME SUBJECT EXTENSIONS: NAME.key and NAME.crt, signed by the cluster's CA.
 certificate() {
-  # RSA: some client libraries take an elliptic curve key in PKCS#8 form for a damaged RSA key.
+  # RSA, because some client libraries read an elliptic curve key in PKCS#8 format as a damaged RSA key.
   openssl req -newkey rsa:2048 -nodes -keyout "$1.key" -out "$1.csr" -subj "$2" 2>/dev/null
   openssl x509 -req -in "$1.csr" -CA ca.crt -CAkey ca.key -CAcreateserial -days 3650 -out "$1.crt" -extfile <(echo "$3") 2>/dev/null
   rm "$1.csr"
 }
 
-# login NAME SUBJECT: a client certificate and a kubeconfig file around it.
+# login NAME SUBJECT: creates a client certificate and a kubeconfig file that contains it.
 login() {
   local server=https://127.0.0.1:$API_PORT
   certificate "$1" "$2" extendedKeyUsage=clientAuth
@@ -24,7 +24,7 @@ X
   rm "$1.key" "$1.crt"
 }
 
-# make_pki NODES: writes aside and renames, so that an interrupted run leaves no half set.
+# make_pki NODES: writes to a temporary folder and renames it, so that an interrupted run leaves no incomplete set.
 make_pki() {
   local pki=$STATE/pki i
   [ ! -d "$pki" ] || return 0
@@ -43,7 +43,7 @@ make_pki() {
     login kube-controller-manager /CN=system:kube-controller-manager
     login kube-scheduler /CN=system:kube-scheduler
     login kube-proxy /CN=system:kube-proxy
-    # Names of their own in the audit log, and rights without further ado.
+    # These users have their own names in the audit log. system:masters gives them all permissions without RBAC rules.
     login coredns /O=system:masters/CN=system:coredns
     login provisioner /O=system:masters/CN=system:provisioner
     for i in $(seq "$1"); do login "node-$i" "/O=system:nodes/CN=system:node:node-$i"; done

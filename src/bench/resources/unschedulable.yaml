@@ -1,4 +1,4 @@
-# Three masters and two data nodes that ask for more processors than any node has.
+# Three master nodes and two data nodes that request more CPU than any Kubernetes node has.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Names what the plugin brings along; the server's own classes come from the image that it goes into. -->
+<!-- The libraries that the plugin includes. The classes of Elasticsearch come from the image. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.shardwright.test</groupId>
@@ -15,7 +15,7 @@
       <artifactId>s3</artifactId>
       <version>${awssdk.version}</version>
       <exclusions>
-        <!-- The client of the JDK does. -->
+        <!-- The plugin uses the HTTP client of the JDK instead. -->
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>netty-nio-client</artifactId>

@@ -1,5 +1,5 @@
-# What a careful person applies by hand instead of the quickstart sample: the same nodes with TLS and a user, and
-# initial_master_nodes written out. Words in ${...} are filled in by the test: certificates, hashes and the sample's sizes.
+# The quickstart sample without an operator: the same nodes with TLS, a user and explicit initial_master_nodes.
+# The test fills in the placeholders: certificates, hashes and the sizes from the sample.
 apiVersion: v1
 kind: Secret
 metadata: {name: hand-certs}

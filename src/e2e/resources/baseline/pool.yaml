@@ -1,4 +1,4 @@
-# One of the two StatefulSets made by hand.
+# The StatefulSet of one node pool, without an operator.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: "hand-${POOL}"}

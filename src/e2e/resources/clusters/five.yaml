@@ -1,4 +1,4 @@
-# Three masters and two data nodes: the shape that most cases are about.
+# Three masters and two data nodes: the topology for most tests.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

@@ -1,4 +1,4 @@
-# Three nodes, each of them master and data.
+# Three nodes, each with the roles master and data.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

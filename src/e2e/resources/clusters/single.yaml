@@ -1,4 +1,4 @@
-# One node with every role: the cheapest real cluster.
+# One node with the roles master, data and ingest: the smallest cluster.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

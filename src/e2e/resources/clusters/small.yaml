@@ -1,4 +1,4 @@
-# One master and two data nodes: the cheapest shape that can lose a node and keep every document.
+# One master and two data nodes: the smallest topology here that can lose a data node without losing documents.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

@@ -1,5 +1,5 @@
-# An Amazon domain in front of the OpenSearch of this namespace: it checks signatures, and hides and refuses what a domain
-# does. The program is a source file of the tests, which Java compiles when it starts.
+# Simulates an Amazon domain: a proxy for the OpenSearch of this namespace. It checks signatures, and hides or rejects
+# the same things as a real domain. Java compiles the program from the test sources at startup.
 apiVersion: v1
 kind: ConfigMap
 metadata:

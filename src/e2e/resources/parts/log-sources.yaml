@@ -19,7 +19,7 @@ data:
     exec sleep infinity
 
   # Over HTTP, in batches. A batch that was not accepted is sent again with the same ids and times.
-  # Elasticsearch refuses every hundredth line, because it has a text instead of a number.
+  # Elasticsearch refuses every hundredth line, because a numeric field contains text.
   http.sh: |
     first=1
     until [ -e /tmp/stop ]; do
@@ -34,7 +34,7 @@ data:
     touch /tmp/done
     exec sleep infinity
 
-  # Syslog over TCP. Nobody confirms a line: what counts is that the system took it.
+  # Syslog over TCP. It has no confirmation, so a line counts as accepted when the write to the socket succeeds.
   syslog.sh: |
     trap '' PIPE
     line=1

@@ -2,7 +2,7 @@
 namespace: ${NAMESPACE}
 resources: [sample]
 patches:
-# No test looks at Kibana.
+# No test uses Kibana.
 - patch: |
     $patch: delete
     apiVersion: shardwright.dev/v1alpha1

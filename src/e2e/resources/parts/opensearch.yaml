@@ -1,4 +1,4 @@
-# One node of OpenSearch with repository-s3: a cluster that is not ours. Plain HTTP, no users.
+# One node of OpenSearch with repository-s3: an external cluster. Plain HTTP, no users.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -26,7 +26,7 @@ spec:
   template:
     metadata:
       labels: {app: opensearch}
-      # New keys, new pod: they are read at the start.
+      # Restarts the pod when the keys change, because it reads them only at startup.
       annotations: {shardwright.dev/key: ${ACCESS_KEY}}
     spec:
       terminationGracePeriodSeconds: 10
@@ -39,7 +39,7 @@ spec:
         - -Es3.client.default.endpoint=${ENDPOINT}
         - -Es3.client.default.region=us-east-1
         - -Es3.client.default.path_style_access=true
-        # The disk of a single node counts too: a test fills it.
+        # Applies the disk watermarks to a single data node too, because a test needs them.
         - -Ecluster.routing.allocation.disk.watermark.enable_for_single_data_node=true
         env:
         - {name: OPENSEARCH_JAVA_OPTS, value: "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UseG1GC -XX:-AlwaysPreTouch"}

@@ -1,4 +1,4 @@
-# An S3 server that checks signatures. Its objects are on a volume of their own: they outlive its pod.
+# An S3 server that checks signatures. Its objects are on a volume, so they remain when its pod is deleted.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -31,7 +31,7 @@ spec:
   template:
     metadata:
       labels: {app: s3}
-      # New keys, new pod: they are read at the start.
+      # Restarts the pod when the keys change, because it reads them only at startup.
       annotations: {shardwright.dev/key: ${ACCESS_KEY}}
     spec:
       terminationGracePeriodSeconds: 2

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Measures the operator on the local Kubernetes; started by dev/bench. Arguments are names of sections, none means all. The
- * exit code says whether everything could be measured, not whether goals were met.
+ * Measures the operator on the local Kubernetes. dev/bench starts it. The arguments are section names; without
+ * arguments, all sections run. The exit code shows whether everything was measured, not whether the goals were met.
  */
 final class Bench {
     private static final List<String> ORDER =
@@ -18,7 +18,7 @@ final class Bench {
 
     private Bench() {}
 
-    /** Runs the sections one after the other; what the last ones brought is on file when the next begins. */
+    /** Runs the sections in order. Stores the results of each section before the next one starts. */
     public static void main(String[] names) {
         List<Section> sections = (names.length == 0 ? ORDER.stream() : Stream.of(names))
                 .map(Bench::section)
@@ -26,15 +26,15 @@ final class Bench {
         Path file = Path.of(System.getProperty("bench.file", PublishedFiles.FIGURES.toString()));
         List<String> failed = new ArrayList<>();
         for (Section section : sections) {
-            Console.say("\n== %s: %s".formatted(section.name(), section.title()));
+            Console.print("\n== %s: %s".formatted(section.name(), section.title()));
             try {
                 Report.Part part = measured(section);
                 if (!(section instanceof CompareSection)) {
                     store(part, file);
                 }
-                Console.say("\n" + Table.all(new Report(List.of(part))));
+                Console.print("\n" + Table.all(new Report(List.of(part))));
             } catch (RuntimeException | AssertionError e) {
-                Console.say("section %s could not be measured: %s".formatted(section.name(), e));
+                Console.print("section %s could not be measured: %s".formatted(section.name(), e));
                 e.printStackTrace();
                 failed.add(section.name());
             }

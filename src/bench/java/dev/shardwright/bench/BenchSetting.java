@@ -2,43 +2,43 @@ package dev.shardwright.bench;
 
 import java.time.Duration;
 
-/** How long and how often things are measured. System properties make a run shorter while one works on the benchmark. */
+/** Durations and repetitions of the measurements. Use the system properties for a shorter run during development. */
 enum BenchSetting {
-    /** Quickstarts by the operator, each with one by hand. */
+    /** Pairs of quickstart clusters: the operator creates one, and the other is applied without the operator. */
     PAIRS("bench.pairs", 2),
-    /** Seconds that a green cluster is left alone. */
+    /** Seconds for which an idle green cluster is measured. */
     GREEN_IDLE("bench.green-idle", 120),
     /** Seconds without a write after which clusters count as settled. */
     QUIET("bench.quiet", 30),
-    /** Seconds that clusters which cannot start are left alone. */
+    /** Seconds for which idle clusters with unschedulable pods are measured. */
     IDLE("bench.idle", 300),
-    /** From so many clusters on the operator is restarted and specs are edited. */
+    /** With at least this number of clusters, the benchmark also restarts the operator and edits specs. */
     LARGE("bench.large", 1000),
-    /** Seconds of edits, one a second. */
+    /** Seconds of spec edits, with one edit per second. */
     EDITS("bench.edits", 600),
     /** Seconds that each measurement of reconciles lasts. */
     ROUND("bench.round", 30),
     /** Rounds with and without a cluster that hangs. */
     ROUNDS("bench.rounds", 5),
-    /** The most clusters with a simulated Elasticsearch. */
+    /** The maximum number of clusters with a simulated Elasticsearch. */
     SIMULATED("bench.simulated", 50),
     /** Starts of the operator. */
     STARTS("bench.starts", 5),
-    /** Changes of leaders: how long one takes is chance, as the waiting one looks at the lease now and then. */
+    /** Leader changes. Their duration varies, because the waiting replica reads the lease only periodically. */
     HANDOVERS("bench.handovers", 11),
-    /** Seconds after which memory at rest is read. */
+    /** Seconds after which the memory of an idle operator is read. */
     REST("bench.rest", 30);
 
     private final String property;
-    private final int usual;
+    private final int defaultValue;
 
-    BenchSetting(String property, int usual) {
+    BenchSetting(String property, int defaultValue) {
         this.property = property;
-        this.usual = usual;
+        this.defaultValue = defaultValue;
     }
 
     int number() {
-        return Integer.getInteger(property, usual);
+        return Integer.getInteger(property, defaultValue);
     }
 
     Duration seconds() {

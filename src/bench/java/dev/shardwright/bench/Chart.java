@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** One diagram: lines over the number of clusters, both axes from zero. */
+/** A line chart with the number of clusters on the x axis. Both axes start at zero. */
 record Chart(String title, List<Series> series) {
     private static final int LEFT = 46;
     private static final int RIGHT = 20;
@@ -16,20 +16,20 @@ record Chart(String title, List<Series> series) {
         series = List.copyOf(series);
     }
 
-    /** A figure at a number of clusters. */
+    /** The figure for one number of clusters. */
     record Point(double x, double y) {}
 
-    /** Points that belong together. */
+    /** The points of one line. */
     record Series(String name, String colour, List<Point> points) {
         Series {
             points = List.copyOf(points);
         }
     }
 
-    /** The SVG elements, in a field that begins at that x. */
+    /** Returns the SVG elements, for an area that starts at this x. */
     String drawn(int x, int width, int height) {
-        Scale across = new Scale(x + LEFT, x + width - RIGHT, nice(largest(true)));
-        Scale up = new Scale(height - BOTTOM, TOP, nice(largest(false)));
+        Scale across = new Scale(x + LEFT, x + width - RIGHT, roundUp(largest(true)));
+        Scale up = new Scale(height - BOTTOM, TOP, roundUp(largest(false)));
         StringBuilder svg = new StringBuilder();
         svg.append(text(x + LEFT, 22, "start", "#111827", title));
         for (int i = 0; i <= STEPS; i++) {
@@ -80,8 +80,8 @@ record Chart(String title, List<Series> series) {
                 .orElse(1);
     }
 
-    /** The next of 1, 2, 4, 5, 8 and 10 with as many zeros as needed. */
-    private static double nice(double largest) {
+    /** Rounds up to 1, 2, 4, 5 or 8 times a power of ten. */
+    private static double roundUp(double largest) {
         double power = Math.pow(10, Math.floor(Math.log10(Math.max(largest, 0.01))));
         for (double step : new double[] {1, 2, 4, 5, 8}) {
             if (largest <= step * power) {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 final class CompareSection implements Section {
     private static final int CREATED = 50;
     private static final int SIMULATED = 10;
-    private static final int CHANGES_A_SECOND = 2;
+    private static final int CHANGES_PER_SECOND = 2;
     private static final Goal GOAL = Goal.atMost(1.05);
 
     private final List<Line> lines = new ArrayList<>();
@@ -110,7 +110,7 @@ final class CompareSection implements Section {
                 SimulatedClusters clusters = new SimulatedClusters(version.namespace(), version.number() * SIMULATED);
                 ReconcileRecording reconciles = ReconcileRecording.in(recording)) {
             clusters.grow(SIMULATED);
-            try (PodChanges changes = PodChanges.regular(clusters, CHANGES_A_SECOND)) {
+            try (PodChanges changes = PodChanges.regular(clusters, CHANGES_PER_SECOND)) {
                 Pause.of("warm-up of the JIT compiler", BenchSetting.ROUND.seconds());
                 int changesBefore = changes.made();
                 double cpuBefore = operator.process().cpu();

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a green Elasticsearch cluster without an index answers, as far as the operator asks a cluster that is at rest. */
+/**
+ * The responses of a green Elasticsearch cluster without indices to the requests that the operator sends to an idle
+ * cluster.
+ */
 class EsAnswers {
     static final String VERSION = "9.5.3";
 
@@ -16,7 +19,7 @@ class EsAnswers {
     /** The pods of the nodes, by name. */
     final Map<String, Pod> members = new TreeMap<>();
 
-    /** The cluster that has formed of these pods. */
+    /** Creates the responses of a cluster that consists of these pods. */
     EsAnswers(String cluster, List<Pod> pods) {
         this.cluster = cluster;
         pods.forEach(pod -> members.put(pod.getMetadata().getName(), pod));
@@ -118,7 +121,7 @@ class EsAnswers {
         return "id-" + node;
     }
 
-    /** Twenty-two characters, as Elasticsearch's are. */
+    /** Has 22 characters, like the UUIDs of Elasticsearch. */
     String uuid() {
         return (cluster + "x".repeat(22)).substring(0, 22);
     }

@@ -7,23 +7,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
-/** Catches moments that come within seconds: looks a hundred times a second. */
+/** Waits for events that happen within seconds. Polls every 10 ms. */
 final class FastWaiting {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private FastWaiting() {}
 
-    /** What there is to see, as soon as there is. */
-    static <T> T when(String what, Supplier<Optional<T>> look) {
+    /** Polls until the supplier returns a value, and returns that value. */
+    static <T> T when(String what, Supplier<Optional<T>> poll) {
         AtomicReference<T> seen = new AtomicReference<>();
         Awaitility.await(what)
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(BETWEEN_LOOKS)
+                .pollInterval(POLL_INTERVAL)
                 .pollInSameThread()
                 .until(() -> {
-                    look.get().ifPresent(seen::set);
+                    poll.get().ifPresent(seen::set);
                     return seen.get() != null;
                 });
         return seen.get();

@@ -4,18 +4,18 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** A number as people read it. */
+/** Formats a number for readers. */
 final class Figure {
     private static final int DIGITS = 3;
 
     private Figure() {}
 
-    /** Three digits that matter, and all of those before the point. */
+    /** Rounds to three significant digits, but keeps all digits before the decimal point. */
     static String text(double value) {
         return rounded(value).toPlainString();
     }
 
-    /** The same as a number. */
+    /** Rounds like {@link #text}, and returns a number. */
     static BigDecimal rounded(double value) {
         BigDecimal exact = BigDecimal.valueOf(value);
         boolean large = Math.abs(value) >= Math.pow(10, DIGITS);

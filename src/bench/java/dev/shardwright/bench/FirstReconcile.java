@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster that waits while no operator runs: its first status is the end of the first reconcile. No pod is made for it. */
+/**
+ * A cluster that is created while no operator runs. Its first status marks the end of the first reconcile. The operator
+ * creates no pods for it.
+ */
 final class FirstReconcile implements ResourceEventHandler<ElasticCluster>, AutoCloseable {
     private static final long MINUTES = 2;
 
@@ -36,15 +39,15 @@ final class FirstReconcile implements ResourceEventHandler<ElasticCluster>, Auto
 
     @Override
     public void onAdd(ElasticCluster cluster) {
-        look(cluster);
+        completeIfReconciled(cluster);
     }
 
     @Override
     public void onUpdate(ElasticCluster before, ElasticCluster after) {
-        look(after);
+        completeIfReconciled(after);
     }
 
-    private void look(ElasticCluster cluster) {
+    private void completeIfReconciled(ElasticCluster cluster) {
         if (cluster.getStatus() != null) {
             first.complete(Instant.now());
         }
@@ -52,10 +55,10 @@ final class FirstReconcile implements ResourceEventHandler<ElasticCluster>, Auto
 
     @Override
     public void onDelete(ElasticCluster cluster, boolean unknown) {
-        // When it is closed.
+        // Only close() deletes the cluster.
     }
 
-    /** Twice does no harm. */
+    /** Can be called more than once. */
     @Override
     public void close() {
         watch.close();

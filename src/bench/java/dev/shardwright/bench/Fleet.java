@@ -26,14 +26,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Many clusters of one shape in one namespace. */
+/** Many clusters with the same spec in one namespace. */
 final class Fleet {
-    private static final ClusterManifest SHAPE =
+    private static final ClusterManifest TEMPLATE =
             ClusterManifest.read(Path.of("src", "bench", "resources", "unschedulable.yaml"));
     private static final String NO_SCHEDULER = "{spec: {schedulerName: nobody}}";
-    private static final int SETS_A_CLUSTER = 2;
-    private static final int PODS_A_CLUSTER = 5;
-    /** As many requests under way as a person's tool would have, not to be what one waits for. */
+    private static final int SETS_PER_CLUSTER = 2;
+    private static final int PODS_PER_CLUSTER = 5;
+    /**
+     * The number of parallel requests, as in a typical client tool. It is high enough that the client is not the
+     * bottleneck.
+     */
     private static final int CONNECTIONS = 4;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
@@ -46,14 +49,19 @@ final class Fleet {
         this.manifests = manifests;
     }
 
-    /** Clusters whose pods no node can take, not yet applied. */
+    /** Clusters with unschedulable pods. They are not applied yet. */
     static Fleet unschedulable(TestNamespace namespace, int clusters) {
         return new Fleet(
                 namespace,
-                IntStream.range(0, clusters).mapToObj(i -> SHAPE.named("c" + i)).toList());
+                IntStream.range(0, clusters)
+                        .mapToObj(i -> TEMPLATE.named("c" + i))
+                        .toList());
     }
 
-    /** The same without a scheduler, so that nobody else says what becomes of the pods. Not yet applied. */
+    /**
+     * The same clusters with a scheduler that does not exist, so that only the benchmark sets the status of the pods.
+     * They are not applied yet.
+     */
     static Fleet unscheduled(TestNamespace namespace, int clusters) {
         Fleet fleet = unschedulable(namespace, clusters);
         return new Fleet(
@@ -64,22 +72,22 @@ final class Fleet {
                         .toList());
     }
 
-    /** The times of the first apply, and of the moment when all StatefulSets existed. */
-    record Made(Instant began, Instant sets) {
+    /** The time of the first apply, and the time at which all StatefulSets existed. */
+    record ApplyTimes(Instant began, Instant sets) {
         double seconds() {
             return Duration.between(began, sets).toMillis() / 1000.0;
         }
     }
 
-    /** Applies all of them as kubectl apply --server-side would, and waits for their StatefulSets. */
-    Made apply() {
+    /** Applies all clusters like kubectl apply --server-side, and waits for their StatefulSets. */
+    ApplyTimes apply() {
         Set<String> seen = ConcurrentHashMap.newKeySet();
         AtomicReference<Instant> last = new AtomicReference<>(Instant.now());
-        int wanted = manifests.size() * SETS_A_CLUSTER;
+        int wanted = manifests.size() * SETS_PER_CLUSTER;
         try (SharedIndexInformer<StatefulSet> watch = client().apps()
                 .statefulSets()
                 .inNamespace(namespace.name())
-                .inform(new FirstSight(name -> {
+                .inform(new AddedHandler(name -> {
                     if (seen.add(name)) {
                         last.set(Instant.now());
                     }
@@ -91,14 +99,14 @@ final class Fleet {
                     TIMEOUT,
                     () -> seen.size() + " of " + wanted,
                     () -> watch.isRunning() && seen.size() >= wanted);
-            return new Made(began, last.get());
+            return new ApplyTimes(began, last.get());
         }
     }
 
-    private record FirstSight(Consumer<String> news) implements ResourceEventHandler<StatefulSet> {
+    private record AddedHandler(Consumer<String> added) implements ResourceEventHandler<StatefulSet> {
         @Override
         public void onAdd(StatefulSet set) {
-            news.accept(set.getMetadata().getName());
+            added.accept(set.getMetadata().getName());
         }
 
         @Override
@@ -129,12 +137,12 @@ final class Fleet {
 
     /** Waits until all pods exist. */
     void awaitPods() {
-        long wanted = (long) manifests.size() * PODS_A_CLUSTER;
+        long wanted = (long) manifests.size() * PODS_PER_CLUSTER;
         Waiting.until("all pods", TIMEOUT, () -> pods() + " of " + wanted, () -> pods() >= wanted);
     }
 
     private long pods() {
-        // The API server counts those that it did not list.
+        // The API server returns the number of remaining pods.
         PodList first = client().pods()
                 .inNamespace(namespace.name())
                 .list(new ListOptionsBuilder().withLimit(1L).build());
@@ -148,7 +156,7 @@ final class Fleet {
         Waiting.until("all clusters stalled", TIMEOUT, () -> stalled() + " of " + all, () -> stalled() == all);
     }
 
-    /** How many clusters say of their latest spec that they are stalled. */
+    /** The number of clusters that report Stalled for their current generation. */
     long stalled() {
         return client().resources(ElasticCluster.class).inNamespace(namespace.name()).list().getItems().stream()
                 .filter(Fleet::isStalled)

@@ -2,7 +2,7 @@ package dev.shardwright.bench;
 
 import java.util.function.DoublePredicate;
 
-/** What a figure should be, in words and as a test. */
+/** The goal for a figure, as text and as a predicate. */
 record Goal(String words, DoublePredicate test) {
     static Goal atMost(double limit) {
         return new Goal("at most " + Figure.text(limit), figure -> figure <= limit);

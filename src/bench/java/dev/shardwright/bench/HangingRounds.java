@@ -7,10 +7,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Rounds in which the last cluster answers or hangs; the reconciles of the others are compared. */
+/** Runs rounds in which the last cluster responds or hangs, and compares the reconciles of the other clusters. */
 final class HangingRounds {
-    /** Of each cluster: enough reconciles for a slowest hundredth that means something. */
-    private static final int TOUCHES_A_SECOND = 4;
+    /** Per cluster. Causes enough reconciles for a meaningful 99th percentile. */
+    private static final int CHANGES_PER_SECOND = 4;
 
     private final SimulatedClusters clusters;
     private final ReconcileRecording reconciles;
@@ -22,16 +22,16 @@ final class HangingRounds {
     }
 
     /**
-     * As the machine is never quite still, the kinds of rounds alternate; all reconciles of a kind are taken together, for the
-     * slowest hundredth of one round are five.
+     * The kinds of rounds alternate, because the load of the machine varies. All rounds of one kind are evaluated
+     * together, because one round has too few reconciles above the 99th percentile.
      */
     List<Line> measure() {
         for (int round = 0; round < BenchSetting.ROUNDS.number(); round++) {
             for (Mode mode : Mode.values()) {
                 clusters.last(mode);
-                try (PodChanges changes = PodChanges.regular(clusters, TOUCHES_A_SECOND)) {
+                try (PodChanges changes = PodChanges.regular(clusters, CHANGES_PER_SECOND)) {
                     List<Double> found = PassesSection.window(reconciles, name -> !name.equals(clusters.lastName()));
-                    Console.say("  %s: %d touches".formatted(mode, changes.made()));
+                    Console.print("  %s: %d pod changes".formatted(mode, changes.made()));
                     rounds.computeIfAbsent(mode, m -> new ArrayList<>()).add(found);
                 }
             }
@@ -49,7 +49,11 @@ final class HangingRounds {
                     .detail("rounds: " + each(Mode.ANSWERS, share)));
             lines.add(ratio(id + "-accepting", "one that accepts and never answers", name, Mode.ACCEPTS, share));
             lines.add(ratio(
-                    id + "-greeting", "one that does the TLS handshake and never answers", name, Mode.GREETS, share));
+                    id + "-greeting",
+                    "one that does the TLS handshake and never answers",
+                    name,
+                    Mode.HANDSHAKES,
+                    share));
         }
         return lines;
     }

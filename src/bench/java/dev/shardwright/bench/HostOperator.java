@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The operator as a process of this host, by {@code java -jar}. */
+/** The operator as a process on this host, started with {@code java -jar}. */
 final class HostOperator implements AutoCloseable {
     private static final int PORT = 18_080;
     private static final int GRACE_SECONDS = 30;
@@ -60,7 +60,7 @@ final class HostOperator implements AutoCloseable {
         return new OperatorEndpoint("127.0.0.1", port);
     }
 
-    /** Stops it as the kubelet does: with some time to end by itself. */
+    /** Stops the process as the kubelet does: kills it only after a grace period. */
     @Override
     public void close() {
         process.destroy();

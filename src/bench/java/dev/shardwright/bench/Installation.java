@@ -14,14 +14,14 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 
-/** A Kubernetes with the operator, deployed as users deploy it. */
+/** A Kubernetes cluster with the operator, deployed in the same way as by users. */
 final class Installation implements AutoCloseable {
     private final TestEnvironment environment = new TestEnvironment();
     private final TestNamespaces namespaces = environment.namespaces();
 
     private Installation() {}
 
-    /** A new one: nothing of earlier sections is left. */
+    /** Creates a new installation, without leftovers of earlier sections. */
     static Installation fresh() {
         run("dev/bench", "fresh");
         Installation installation = new Installation();
@@ -46,7 +46,7 @@ final class Installation implements AutoCloseable {
         return environment.audit();
     }
 
-    /** A namespace, whose name begins so. */
+    /** Creates a namespace whose name has this prefix. */
     TestNamespace namespace(String prefix) {
         return namespaces.open(prefix);
     }
@@ -63,12 +63,12 @@ final class Installation implements AutoCloseable {
         return OperatorEndpoint.of(operatorPod().getStatus().getPodIP());
     }
 
-    /** What the operator has asked the API server in that time. */
+    /** The requests that the operator sent to the API server in this period. */
     Requests requests(Instant from, Instant to) {
         return audit().of(Operator.USER, from, to);
     }
 
-    /** Runs a command of the host that must succeed. */
+    /** Runs a command on the host. Fails if the command fails. */
     static void run(String... command) {
         try {
             int code = new ProcessBuilder(List.of(command)).inheritIO().start().waitFor();
@@ -83,11 +83,11 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    /** Its namespaces go only if the Kubernetes stays: otherwise they go with it. */
+    /** Deletes the namespaces only if the Kubernetes cluster is kept. Otherwise they are deleted with it. */
     @Override
     public void close() {
         if (System.getenv("BENCH_KEEP") != null) {
-            Console.say("  removing what was made");
+            Console.print("  deleting the namespaces");
             namespaces.close();
             environment.close();
         } else {

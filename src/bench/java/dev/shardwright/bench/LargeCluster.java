@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The answers of a cluster with 50,000 shard copies. Nodes start, shards move and snapshots end immediately, so all time
- * that is measured is needed to send, read and evaluate the answers.
+ * The responses of a cluster with 50,000 shard copies. Nodes start, shards move and snapshots end immediately. The
+ * measured time is therefore the time to send, read and evaluate the responses.
  */
 final class LargeCluster extends EsAnswers {
     static final int INDICES = 5_000;
@@ -38,7 +38,7 @@ final class LargeCluster extends EsAnswers {
         super(cluster, pods);
     }
 
-    /** The pods that run now. A node that was not drained stays in the cluster until its next pod runs. */
+    /** Sets the running pods. A node that was not drained stays in the cluster until its next pod runs. */
     synchronized void running(List<Pod> pods) {
         members.keySet().removeAll(drained);
         pods.forEach(pod -> members.put(pod.getMetadata().getName(), pod));

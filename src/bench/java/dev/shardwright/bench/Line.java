@@ -6,14 +6,14 @@ import java.math.BigDecimal;
 /**
  * One figure.
  *
- * @param id     what it is called by the plot; unique in its section
+ * @param id     identifies the figure in the plot; unique in its section
  * @param what   what was measured, in words
  * @param figure the value
  * @param unit   of the value; empty for plain numbers
- * @param goal   what it should be, in words; null where nothing is asked
- * @param met    whether it is; null where nothing is asked
- * @param eck    what ECK needs, on such a machine; null where it was not measured
- * @param detail what the figure was made from; null where that says nothing
+ * @param goal   the goal as text; null if there is no goal
+ * @param met    whether the goal is met; null if there is no goal
+ * @param eck    the figure of ECK on the same kind of machine; null if it was not measured
+ * @param detail the data behind the figure, such as the single runs; can be null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record Line(
@@ -23,7 +23,7 @@ record Line(
         return new Line(id, what, Figure.rounded(figure), unit, null, null, null, null);
     }
 
-    /** The same with a goal. It is the exact figure that is judged. */
+    /** A figure with a goal. The goal is checked against the exact figure, not the rounded one. */
     static Line of(String id, String what, double figure, String unit, Goal goal) {
         boolean met = goal.test().test(figure);
         return new Line(id, what, Figure.rounded(figure), unit, goal.words(), met, null, null);

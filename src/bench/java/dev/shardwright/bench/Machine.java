@@ -7,13 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the figures were measured on. */
+/** The machine on which the figures were measured. */
 final class Machine {
     private static final double KIBI_IN_GIGA = 1024 / 1e9;
 
     private Machine() {}
 
-    /** In a line, without its name. */
+    /** Describes the machine in one line, without its host name. */
     static String inWords() {
         try (KubernetesClient client = new KubernetesClientBuilder().build()) {
             return "%d cores (%s), %.0f GB, JDK %s, Kubernetes %s"

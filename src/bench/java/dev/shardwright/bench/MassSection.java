@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Many clusters whose pods no node can take: what it takes to make them, and to leave them alone. */
+/** Measures the cost of many clusters with unschedulable pods: when they are created, and when they are idle. */
 final class MassSection implements Section {
     private static final String PREFIX = "mass-";
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -58,9 +58,9 @@ final class MassSection implements Section {
     private void formation(Installation installation, Fleet fleet) {
         OperatorProcess process = installation.process();
         double before = process.cpu();
-        Fleet.Made made = fleet.apply();
+        Fleet.ApplyTimes made = fleet.apply();
         double cpuSets = process.cpu() - before;
-        Console.say("  all StatefulSets after %.1f s, %.1f CPU s".formatted(made.seconds(), cpuSets));
+        Console.print("  all StatefulSets after %.1f s, %.1f CPU s".formatted(made.seconds(), cpuSets));
         fleet.awaitPods();
         Instant settled = settled(installation, fleet);
         double cpuSettled = process.cpu() - before;
@@ -93,7 +93,7 @@ final class MassSection implements Section {
         lines.add(Line.of("memory-peak", "resident memory, peak", process.memoryPeak(), "MB"));
     }
 
-    /** Each cluster is told, after a while, that no node takes its pods; nothing more happens then. */
+    /** Waits until each cluster reports Stalled and the operator stops writing. Returns the time of the last write. */
     private Instant settled(Installation installation, Fleet fleet) {
         AtomicReference<Instant> last = new AtomicReference<>();
         Waiting.until("all clusters settled", TIMEOUT, () -> fleet.stalled() + " of " + clusters, () -> {

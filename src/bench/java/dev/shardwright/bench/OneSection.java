@@ -16,7 +16,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One real cluster: how long it takes against the same pods by hand, and what it costs once it is green. */
+/**
+ * Measures one real cluster: its time to green, compared with the same pods without the operator, and the cost of the
+ * operator when the cluster is green.
+ */
 final class OneSection implements Section {
     private static final ClusterManifest SAMPLE = ClusterManifest.read(Path.of("samples", "quickstart.yaml"));
     private static final double TIMES_BY_HAND = 1.10;
@@ -44,7 +47,8 @@ final class OneSection implements Section {
         try (Installation installation = Installation.fresh()) {
             int pairs = BenchSetting.PAIRS.number();
             for (int pair = 0; pair < pairs; pair++) {
-                // Which is first alternates, as the second finds warmer caches; the last of all is ours, and stays.
+                // The order alternates, because the second run has warmer caches. The last run uses the operator, and
+                // its cluster is also used for the idle measurement.
                 if ((pairs - pair) % 2 == 1) {
                     byHand(installation);
                     ours(installation, pair == pairs - 1);
@@ -78,7 +82,7 @@ final class OneSection implements Section {
             Instant began = Instant.now();
             baseline.apply(namespace).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
             byHand.add(since(began));
-            Console.say("  by hand: green after %.1f s".formatted(byHand.getLast()));
+            Console.print("  by hand: green after %.1f s".formatted(byHand.getLast()));
         }
     }
 
@@ -94,7 +98,7 @@ final class OneSection implements Section {
                     .in(namespace.name())
                     .writes();
             writes.add((double) made.size());
-            Console.say("  by the operator: green after %.1f s, %s".formatted(ours.getLast(), made));
+            Console.print("  by the operator: green after %.1f s, %s".formatted(ours.getLast(), made));
             if (last) {
                 idle(installation);
             }

@@ -20,7 +20,7 @@ record OperatorEndpoint(String host, int port) {
     private static final Pattern RECONCILES = Pattern.compile(
             "^operator_sdk_reconciliations_success_total\\{.*kind=\"ElasticCluster\".*} (\\S+)$", Pattern.MULTILINE);
 
-    /** That of a pod; pods can be reached from this host. */
+    /** The endpoint of a pod. This host can reach the pod addresses. */
     static OperatorEndpoint of(String address) {
         return new OperatorEndpoint(address, PORT);
     }
@@ -30,8 +30,8 @@ record OperatorEndpoint(String host, int port) {
     }
 
     /**
-     * How many clusters this process has reconciled. All are in its queue from the start, so the first reconcile of each
-     * comes before the second one of any.
+     * The number of clusters that this process has reconciled. All clusters are in its queue from the start, so each
+     * cluster is reconciled once before any is reconciled twice.
      */
     long clustersSeen() {
         return get("/q/metrics").stream()
@@ -49,7 +49,7 @@ record OperatorEndpoint(String host, int port) {
                 .findFirst();
     }
 
-    /** Empty unless it answers, and well. */
+    /** Returns the body, or empty if the request fails or the status is not 200. */
     private Optional<String> get(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + path))
                 .timeout(TIMEOUT)

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A process of the operator, as the host sees it: the local cluster's pods are processes of this host. */
+/** A process of the operator. The pods of the local Kubernetes run as processes on this host. */
 record OperatorProcess(long pid) {
-    private static final double TICKS_A_SECOND = 100;
+    private static final double TICKS_PER_SECOND = 100;
     private static final double KIBI_IN_MEGA = 1024 / 1e6;
-    /** Behind the name in /proc/PID/stat. */
+    /** Field indexes in /proc/PID/stat, counted after the process name. */
     private static final int USER_TIME = 11;
 
     private static final int SYSTEM_TIME = 12;
     private static final int START_TIME = 19;
 
-    /** That of the operator's container in a pod; empty before it has started. */
+    /** The process of the operator's container in this pod. Empty if it has not started yet. */
     static Optional<OperatorProcess> in(Pod pod) {
         try (Stream<Path> all = Files.list(Path.of("/proc"))) {
             return all.map(p -> p.getFileName().toString())
@@ -44,7 +44,7 @@ record OperatorProcess(long pid) {
         }
     }
 
-    /** The address of its pod, which the kubelet tells the pod before it tells the API server. */
+    /** The IP address of the pod. The kubelet writes it to /etc/hosts before it reports it to the API server. */
     String address() {
         List<String> hosts = read(file("/etc/hosts").toString()).lines().toList();
         return hosts.getLast().split("\\s+", -1)[0];
@@ -55,12 +55,12 @@ record OperatorProcess(long pid) {
         return number("VmRSS") * KIBI_IN_MEGA;
     }
 
-    /** The most that it ever was, in millions of bytes. */
+    /** Peak resident memory, in millions of bytes. */
     double memoryPeak() {
         return number("VmHWM") * KIBI_IN_MEGA;
     }
 
-    /** Threads of the platform, those of the Java runtime itself among them. */
+    /** The number of platform threads, including those of the Java runtime. */
     int threads() {
         return (int) number("Threads");
     }
@@ -68,17 +68,17 @@ record OperatorProcess(long pid) {
     /** Processor time used so far, in seconds. */
     double cpu() {
         String[] stat = stat();
-        return (Long.parseLong(stat[USER_TIME]) + Long.parseLong(stat[SYSTEM_TIME])) / TICKS_A_SECOND;
+        return (Long.parseLong(stat[USER_TIME]) + Long.parseLong(stat[SYSTEM_TIME])) / TICKS_PER_SECOND;
     }
 
-    /** When it began. */
+    /** The start time of the process. */
     Instant started() {
         double uptime = Double.parseDouble(read("/proc/uptime").split(" ", -1)[0]);
-        double age = uptime - Long.parseLong(stat()[START_TIME]) / TICKS_A_SECOND;
+        double age = uptime - Long.parseLong(stat()[START_TIME]) / TICKS_PER_SECOND;
         return Instant.now().minusMillis(Math.round(age * 1000));
     }
 
-    /** A path in the file system that the process sees. */
+    /** The host path of a file in the container of the process. */
     Path file(String path) {
         return Path.of("/proc", Long.toString(pid), "root").resolve(path.substring(1));
     }

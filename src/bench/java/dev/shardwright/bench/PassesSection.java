@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Reconciles of clusters whose Elasticsearch is simulated: how many, how long, and whether one that hangs is felt by others. */
+/**
+ * Measures reconciles of clusters with a simulated Elasticsearch: their rate, their duration, and whether a cluster
+ * that hangs delays the others.
+ */
 final class PassesSection implements Section {
     private static final int HANGING_AMONG = 10;
-    private static final int TOUCHES_A_SECOND = 2;
+    private static final int CHANGES_PER_SECOND = 2;
     private static final double RATIO = 1.10;
 
     private final List<Line> lines = new ArrayList<>();
@@ -47,31 +50,32 @@ final class PassesSection implements Section {
     private void measure(Installation installation, SimulatedClusters clusters, ReconcileRecording reconciles) {
         String of = clusters.size() + (clusters.size() == 1 ? " cluster: " : " clusters: ");
         String id = "-" + clusters.size();
-        List<Double> calm;
+        List<Double> atRegularLoad;
         int threads;
-        try (PodChanges changes = PodChanges.regular(clusters, TOUCHES_A_SECOND)) {
-            calm = window(reconciles, cluster -> true);
-            Console.say("  touches: " + changes.made());
+        try (PodChanges changes = PodChanges.regular(clusters, CHANGES_PER_SECOND)) {
+            atRegularLoad = window(reconciles, cluster -> true);
+            Console.print("  pod changes: " + changes.made());
             threads = installation.process().threads();
         }
-        lines.add(Line.of("p50" + id, of + "a reconcile, median", Percentile.of(calm, 0.5), "ms"));
-        lines.add(Line.of("p99" + id, of + "a reconcile, 99th percentile", Percentile.of(calm, 0.99), "ms")
-                .detail(calm.size() + " reconciles"));
+        lines.add(Line.of("p50" + id, of + "a reconcile, median", Percentile.of(atRegularLoad, 0.5), "ms"));
+        lines.add(Line.of("p99" + id, of + "a reconcile, 99th percentile", Percentile.of(atRegularLoad, 0.99), "ms")
+                .detail(atRegularLoad.size() + " reconciles"));
         lines.add(Line.of("threads" + id, of + "threads of the operator", threads, ""));
         try (PodChanges changes = PodChanges.asFastAsPossible(clusters)) {
-            List<Double> flood = window(reconciles, cluster -> true);
-            Console.say("  touches: " + changes.made());
-            double aSecond = (double) flood.size() / BenchSetting.ROUND.number();
-            lines.add(Line.of("rate" + id, of + "reconciles a second, on two cores with the API server", aSecond, ""));
+            List<Double> atFullLoad = window(reconciles, cluster -> true);
+            Console.print("  pod changes: " + changes.made());
+            double perSecond = (double) atFullLoad.size() / BenchSetting.ROUND.number();
+            lines.add(
+                    Line.of("rate" + id, of + "reconciles a second, on two cores with the API server", perSecond, ""));
         }
     }
 
-    /** The reconciles of the time that begins now, in milliseconds. */
+    /** Waits for one round, and returns the durations of its reconciles in milliseconds. */
     static List<Double> window(ReconcileRecording reconciles, Predicate<String> wanted) {
         Instant from = Instant.now();
         Pause.of("reconciles", BenchSetting.ROUND.seconds());
         List<Double> found = reconciles.between(from, Instant.now(), wanted);
-        Console.say("  %d reconciles, median %.2f ms, p99 %.2f ms"
+        Console.print("  %d reconciles, median %.2f ms, p99 %.2f ms"
                 .formatted(found.size(), Figures.median(found), Percentile.of(found, 0.99)));
         return found;
     }

@@ -4,14 +4,14 @@ import dev.shardwright.e2e.harness.Console;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Time that is measured, in which the benchmark itself does nothing. */
+/** A measured period in which the calling thread only sleeps. */
 final class Pause {
     private static final Duration PROGRESS = Duration.ofMinutes(1);
 
     private Pause() {}
 
     static void of(String what, Duration time) {
-        Console.say("  %s: %d s".formatted(what, time.toSeconds()));
+        Console.print("  %s: %d s".formatted(what, time.toSeconds()));
         Instant end = Instant.now().plus(time);
         try {
             for (Duration left = time; left.isPositive(); left = Duration.between(Instant.now(), end)) {

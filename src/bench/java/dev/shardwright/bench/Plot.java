@@ -10,7 +10,7 @@ final class Plot {
 
     private Plot() {}
 
-    /** The picture of what the sections mass-N measured. */
+    /** Plots the figures of the mass-N sections. */
     static String of(Report report) {
         List<Chart> charts = List.of(
                 new Chart(

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Changes an annotation of one pod after the other, which is a reason for a reconcile of its cluster, and for nothing else. */
+/**
+ * Changes an annotation of one pod after another. Each change triggers a reconcile of the pod's cluster and has no
+ * other effect.
+ */
 final class PodChanges implements AutoCloseable {
     private static final int CONNECTIONS = 4;
-    private static final int CLUSTERS_A_CONNECTION = 2;
+    private static final int CLUSTERS_PER_CONNECTION = 2;
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final TestNamespace namespace;
@@ -26,28 +29,28 @@ final class PodChanges implements AutoCloseable {
         this.pods =
                 clusters.pods().stream().filter(name -> name.endsWith("data-0")).toList();
         this.workers = IntStream.range(0, connections)
-                .mapToObj(i -> Repeatedly.every("touch", interval, this::one))
+                .mapToObj(i -> Repeatedly.every("touch", interval, this::changeNextPod))
                 .toList();
     }
 
-    /** About so many in a second for each cluster, evenly spread. */
-    static PodChanges regular(SimulatedClusters clusters, int aSecond) {
-        int connections = Math.ceilDiv(clusters.size(), CLUSTERS_A_CONNECTION);
+    /** Makes about this number of changes per second for each cluster, evenly spread. */
+    static PodChanges regular(SimulatedClusters clusters, int perSecond) {
+        int connections = Math.ceilDiv(clusters.size(), CLUSTERS_PER_CONNECTION);
         return new PodChanges(
-                clusters, connections, Duration.ofSeconds(connections).dividedBy((long) aSecond * clusters.size()));
+                clusters, connections, Duration.ofSeconds(connections).dividedBy((long) perSecond * clusters.size()));
     }
 
-    /** As many as the API server takes. */
+    /** Makes as many changes as the API server accepts. */
     static PodChanges asFastAsPossible(SimulatedClusters clusters) {
         return new PodChanges(clusters, CONNECTIONS, Duration.ofMillis(1));
     }
 
-    /** How many there were so far. */
+    /** The number of changes so far. */
     int made() {
         return workers.stream().mapToInt(Repeatedly::times).sum();
     }
 
-    private void one() {
+    private void changeNextPod() {
         long number = next.getAndIncrement();
         namespace
                 .client()

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The files of the tree that show the figures. */
+/** The files in the repository that show the figures. */
 final class PublishedFiles {
-    /** The figures themselves. */
+    /** The source of all published figures. */
     static final Path FIGURES = Path.of("docs", "bench.json");
 
     static final Path README = Path.of("README.md");
@@ -17,7 +17,7 @@ final class PublishedFiles {
 
     private PublishedFiles() {}
 
-    /** What the files that show the figures have to be. */
+    /** The expected content of each file that shows the figures. */
     static Map<Path, String> of(Report report) {
         try {
             return Map.of(

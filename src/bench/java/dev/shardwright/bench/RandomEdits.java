@@ -15,17 +15,17 @@ import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Somebody edits a spec each second, at random: whether memory grows with it. */
+/** Makes one random spec edit per second, and measures whether the memory of the operator grows. */
 final class RandomEdits {
     private static final String KEYS = "keys";
     private static final long SEED = 7;
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
-    /** Parts of the time: of ten minutes, those from the second to the fourth, and the last three. */
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
+    /** Fractions of the total time. With ten minutes, early is minutes 2 to 4, and late is the last three minutes. */
     private static final double EARLY_FROM = 0.2;
 
     private static final double EARLY_TO = 0.4;
     private static final double LATE_FROM = 0.7;
-    private static final double FLAT = 1.05;
+    private static final double MAX_GROWTH = 1.05;
 
     private final Fleet fleet;
     private final List<ClusterManifest> manifests;
@@ -36,7 +36,7 @@ final class RandomEdits {
         this.manifests = new ArrayList<>(fleet.manifests());
     }
 
-    private record Look(Instant at, double memory, OptionalDouble heap) {}
+    private record MemorySample(Instant at, double memory, OptionalDouble heap) {}
 
     static List<Line> measure(Installation installation, Fleet fleet) {
         fleet.namespace()
@@ -49,23 +49,23 @@ final class RandomEdits {
         RandomEdits edits = new RandomEdits(fleet);
         OperatorProcess process = installation.process();
         OperatorEndpoint endpoint = installation.endpoint();
-        List<Look> looks = new CopyOnWriteArrayList<>();
+        List<MemorySample> samples = new CopyOnWriteArrayList<>();
         Instant began = Instant.now();
         double before = process.cpu();
         int made;
-        try (Repeatedly editing = Repeatedly.every("edit", Duration.ofSeconds(1), edits::one);
-                Repeatedly looking = Repeatedly.every(
+        try (Repeatedly editing = Repeatedly.every("edit", Duration.ofSeconds(1), edits::editOneSpec);
+                Repeatedly sampling = Repeatedly.every(
                         "memory",
-                        BETWEEN_LOOKS,
-                        () -> looks.add(new Look(Instant.now(), process.memory(), endpoint.liveHeap())))) {
+                        SAMPLE_INTERVAL,
+                        () -> samples.add(new MemorySample(Instant.now(), process.memory(), endpoint.liveHeap())))) {
             Pause.of("an edit each second", BenchSetting.EDITS.seconds());
             made = editing.times();
-            Console.say("  %d edits, %d looks at the memory".formatted(made, looking.times()));
+            Console.print("  %d edits, %d memory samples".formatted(made, sampling.times()));
         }
         Instant ended = Instant.now();
         Requests requests = installation.requests(began, ended);
-        double early = memory(looks, began, EARLY_FROM, EARLY_TO);
-        double late = memory(looks, began, LATE_FROM, 1);
+        double early = memory(samples, began, EARLY_FROM, EARLY_TO);
+        double late = memory(samples, began, LATE_FROM, 1);
         List<Line> lines = new ArrayList<>(List.of(
                 Line.of("edits", "random edits of specs, one a second", made, "")
                         .detail("writes: " + requests.writes()),
@@ -80,28 +80,28 @@ final class RandomEdits {
                         "against that of their third and fourth tenth",
                         late / early,
                         "",
-                        Goal.atMost(FLAT))));
-        heap(looks)
+                        Goal.atMost(MAX_GROWTH))));
+        heap(samples)
                 .ifPresent(mega -> lines.add(Line.of("edits-heap", "heap after the last full collection", mega, "MB")));
         return lines;
     }
 
-    private static double memory(List<Look> looks, Instant began, double from, double to) {
+    private static double memory(List<MemorySample> samples, Instant began, double from, double to) {
         Instant first = began.plusMillis(Math.round(BenchSetting.EDITS.number() * 1000 * from));
         Instant last = began.plusMillis(Math.round(BenchSetting.EDITS.number() * 1000 * to));
-        return Figures.median(looks.stream()
-                .filter(look -> !look.at().isBefore(first) && !look.at().isAfter(last))
-                .map(Look::memory)
+        return Figures.median(samples.stream()
+                .filter(sample -> !sample.at().isBefore(first) && !sample.at().isAfter(last))
+                .map(MemorySample::memory)
                 .toList());
     }
 
-    private static OptionalDouble heap(List<Look> looks) {
-        OptionalDouble last = looks.getLast().heap();
+    private static OptionalDouble heap(List<MemorySample> samples) {
+        OptionalDouble last = samples.getLast().heap();
         return last.isPresent() ? OptionalDouble.of(last.getAsDouble() / 1e6) : last;
     }
 
-    /** Another spec for one of the clusters, which each makes the operator write. */
-    private void one() {
+    /** Changes the spec of a random cluster. Each kind of change causes a write by the operator. */
+    private void editOneSpec() {
         int cluster = random.nextInt(manifests.size());
         ClusterManifest before = manifests.get(cluster);
         ClusterManifest after =

@@ -21,7 +21,7 @@ final class ReconcileRecording implements AutoCloseable {
     private static final String VARIABLE = "JAVA_TOOL_OPTIONS";
     private static final String REPOSITORY = "/tmp/reconciles";
 
-    /** What is recorded is written once a second. */
+    /** The flight recorder flushes its events once per second. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Queue<Reconcile> reconciles = new ConcurrentLinkedQueue<>();
@@ -42,7 +42,7 @@ final class ReconcileRecording implements AutoCloseable {
 
     private record Reconcile(String cluster, Instant ended, double milliseconds) {}
 
-    /** Restarts the operator with a recording of its reconciles, and follows it. */
+    /** Restarts the operator with a recording of its reconciles, and streams that recording. */
     static ReconcileRecording of(Installation installation) {
         installation.operator().with(VARIABLE, String.join(" ", options(Path.of(REPOSITORY))));
         return new ReconcileRecording(
@@ -50,7 +50,7 @@ final class ReconcileRecording implements AutoCloseable {
                 () -> installation.operator().with(VARIABLE, null));
     }
 
-    /** Follows the recording of a process that was started with {@link #options}. */
+    /** Streams the recording of a process that was started with {@link #options}. */
     static ReconcileRecording in(Path repository) {
         return new ReconcileRecording(repository, () -> {});
     }
@@ -63,7 +63,7 @@ final class ReconcileRecording implements AutoCloseable {
         };
     }
 
-    /** A process has a folder of its own in it. */
+    /** Each process has its own folder in the repository. */
     private static Path folder(Path repository) throws IOException {
         try (Stream<Path> folders = Files.list(repository)) {
             return folders.filter(Files::isDirectory).findFirst().orElseThrow();
@@ -75,9 +75,9 @@ final class ReconcileRecording implements AutoCloseable {
                 event.getString("name"), event.getEndTime(), event.getDuration().toNanos() / 1e6);
     }
 
-    /** How long the reconciles of the wanted clusters took that ended in that time, in milliseconds; at least one. */
+    /** The durations in milliseconds of the reconciles of the wanted clusters that ended in this period. */
     List<Double> between(Instant from, Instant to, Predicate<String> wanted) {
-        Waiting.until("what was recorded by then", TIMEOUT, () -> "", () -> reconciles.stream()
+        Waiting.until("a recorded reconcile after the end of the period", TIMEOUT, () -> "", () -> reconciles.stream()
                 .anyMatch(reconcile -> reconcile.ended().isAfter(to)));
         return reconciles.stream()
                 .filter(reconcile -> wanted.test(reconcile.cluster()))

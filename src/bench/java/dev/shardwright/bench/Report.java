@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What the sections measured when they were last run. A run of some replaces these and leaves the others. */
+/** The latest results of each section. A run of some sections replaces only their results. */
 record Report(List<Part> parts) {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -24,9 +24,9 @@ record Report(List<Part> parts) {
      * One section.
      *
      * @param section its name
-     * @param title   what it is about
+     * @param title   its heading
      * @param date    the day of the measurement, in UTC
-     * @param machine what it was measured on
+     * @param machine the machine on which it was measured
      */
     record Part(String section, String title, String date, String machine, List<Line> lines) {
         Part {
@@ -38,7 +38,7 @@ record Report(List<Part> parts) {
         }
     }
 
-    /** The file's; empty when there is none. */
+    /** Reads the report. Returns an empty report if the file does not exist. */
     static Report read(Path file) {
         try {
             return Files.exists(file) ? JSON.readValue(Files.readString(file), Report.class) : new Report(List.of());
@@ -55,7 +55,10 @@ record Report(List<Part> parts) {
         }
     }
 
-    /** With this part in the place of an earlier one, in the order of the names. */
+    /**
+     * Returns a report in which this part replaces the earlier part of its section. The parts are sorted in the given
+     * order of section names.
+     */
     Report with(Part part, List<String> order) {
         List<Part> all = new ArrayList<>(parts);
         all.removeIf(p -> p.section().equals(part.section()));

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Requests to the Kubernetes API, in words. */
+/** Summarizes requests to the Kubernetes API. */
 final class RequestSummary {
     private RequestSummary() {}
 
-    /** How many of each verb, those about the operator's own lease apart, for one cluster of so many. */
+    /** The average number of requests per cluster for each verb, without requests for leases. */
     static String byVerb(Requests requests, int clusters) {
         Map<String, Long> counts = requests.all().stream()
                 .filter(r -> !r.resource().startsWith("leases"))
@@ -19,12 +19,12 @@ final class RequestSummary {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Changes of what belongs to clusters: neither their status nor events. */
+    /** The writes to child objects of clusters, without status updates and events. */
     static Requests toChildren(Requests requests) {
         return requests.writes()
                 .where(r -> !r.resource().equals("events")
                         && !r.resource().startsWith("elasticclusters")
-                        // A question about the operator's own rights.
+                        // The operator checks its own permissions with these.
                         && !r.resource().startsWith("selfsubject"));
     }
 }

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The operator's pod is deleted over many clusters that have nothing to do: how long the next one takes to know them. */
+/**
+ * Deletes the operator's pod while many idle clusters exist, and measures how long the new pod takes to reconcile all
+ * of them.
+ */
 final class Restart {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int SECONDS = 60;

@@ -2,14 +2,17 @@ package dev.shardwright.bench;
 
 import java.util.List;
 
-/** A part of the benchmark that can be run alone. It begins on a Kubernetes of its own and leaves nothing that another needs. */
+/**
+ * A part of the benchmark that can run alone. It starts with a new Kubernetes cluster, and no other section depends on
+ * it.
+ */
 interface Section {
-    /** By which SECTIONS chooses it, and under which it stands in the JSON. */
+    /** The name in SECTIONS and in the JSON file. */
     String name();
 
-    /** What it is about, for a heading. */
+    /** The heading of the section. */
     String title();
 
-    /** Measures. Says on the way how far it is. */
+    /** Runs the measurement and prints its progress. */
     List<Line> measure();
 }

@@ -15,13 +15,13 @@ import java.util.Base64;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** The certificate that the operator made for the HTTP port of a cluster. */
+/** The certificate that the operator issued for the HTTP port of a cluster. */
 final class ServerCertificate {
     private static final char[] PASSWORD = "bench".toCharArray();
 
     private ServerCertificate() {}
 
-    /** A server's TLS with the certificate and the key of the Secret. */
+    /** Creates a server TLS context with the certificate and the key in the Secret. */
     static SSLContext of(Secret secret) {
         try {
             Certificate[] chain = CertificateFactory.getInstance("X.509")

@@ -85,7 +85,7 @@ final class ShardsSection implements Section {
                 .isEqualTo((long) LargeCluster.INDICES * LargeCluster.DOCUMENTS_PER_INDEX);
     }
 
-    /** Applies the spec, and starts new pods until the cluster has it. */
+    /** Applies the spec, and reports new pods as running until the change is complete. */
     private void change(ClusterManifest manifest) {
         cluster.namespace().apply(manifest);
         Waiting.until("the change", TIMEOUT, cluster::progress, () -> {

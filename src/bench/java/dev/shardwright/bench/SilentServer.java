@@ -43,7 +43,7 @@ final class SilentServer implements AutoCloseable {
         }
     }
 
-    /** The address is free afterwards, which it is not before the last call of accept has returned. */
+    /** Also waits until accept() has returned, because the address is in use until then. */
     @Override
     public void close() throws IOException {
         endpoint.close();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Clusters that the operator takes for real ones: their pods exist, and the benchmark says that they run, at addresses where
- * it plays Elasticsearch. These are on the loopback device until dev/bench ends.
+ * Clusters that look real to the operator. Their pods exist, and the benchmark reports them as running, at addresses
+ * where it simulates Elasticsearch. These addresses are on the loopback device until dev/bench ends.
  */
 final class SimulatedClusters implements AutoCloseable {
     private static final String RANGE = System.getenv("SIMULATED_NODES");
@@ -62,7 +62,7 @@ final class SimulatedClusters implements AutoCloseable {
         return "c" + i;
     }
 
-    /** Adds clusters until there are so many, and waits until all are green. */
+    /** Adds clusters up to this number, and waits until all are green. */
     void grow(int size) {
         Fleet fleet = Fleet.unscheduled(namespace, size);
         fleet.apply();
@@ -106,9 +106,9 @@ final class SimulatedClusters implements AutoCloseable {
                 .count();
     }
 
-    /** Makes the last one answer or hang, and waits until the operator has noticed. */
+    /** Makes the last cluster respond or hang, and waits until its status shows this. */
     void last(Mode mode) {
-        servers.getLast().turn(mode);
+        servers.getLast().setMode(mode);
         Cluster cluster = namespace.cluster(lastName());
         Waiting.until(
                 lastName() + " " + mode, TIMEOUT, cluster::progress, () -> cluster.isGreen() == (mode == Mode.ANSWERS));

@@ -20,14 +20,14 @@ final class SimulatedElasticsearch implements AutoCloseable {
     private final EsAnswers answers;
     private AutoCloseable server;
 
-    /** What becomes of a request. */
+    /** How the server handles requests. */
     enum Mode {
-        /** It is answered. */
+        /** Responds to each request. */
         ANSWERS,
-        /** Connections are accepted, and nothing ever comes back. */
+        /** Accepts connections, but never sends data. */
         ACCEPTS,
-        /** The same after the TLS handshake. */
-        GREETS
+        /** Completes the TLS handshake, but never responds. */
+        HANDSHAKES
     }
 
     private SimulatedElasticsearch(InetSocketAddress address, SSLContext tls, EsAnswers answers) {
@@ -37,18 +37,18 @@ final class SimulatedElasticsearch implements AutoCloseable {
         this.server = answering();
     }
 
-    /** Serves, and answers. */
+    /** Starts a server that responds to requests. */
     static SimulatedElasticsearch of(String address, SSLContext tls, EsAnswers answers) {
         return new SimulatedElasticsearch(new InetSocketAddress(address, Names.HTTP_PORT), tls, answers);
     }
 
-    /** Does so from now on. Connections from before are closed. */
-    void turn(Mode mode) {
+    /** Switches to this mode and closes existing connections. */
+    void setMode(Mode mode) {
         close();
         server = switch (mode) {
             case ANSWERS -> answering();
             case ACCEPTS -> SilentServer.at(address);
-            case GREETS -> greeting();
+            case HANDSHAKES -> hangingAfterHandshake();
         };
     }
 
@@ -70,7 +70,7 @@ final class SimulatedElasticsearch implements AutoCloseable {
                 () -> {});
     }
 
-    private AutoCloseable greeting() {
+    private AutoCloseable hangingAfterHandshake() {
         CountDownLatch never = new CountDownLatch(1);
         return serve(
                 exchange -> {

@@ -11,16 +11,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Says of a pod what a kubelet would. */
+/** Writes the status of a pod as a kubelet does. */
 final class SimulatedKubelet {
     private SimulatedKubelet() {}
 
-    /** It runs and is ready, at that address, and its first container found an empty volume. */
+    /** Reports the pod as running and ready at this address. Its init container reports an empty volume. */
     static void runs(KubernetesClient client, Pod pod, String address) {
         report(client, pod, address, "{\"data\":\"empty\",\"offer\":\"taken\"}");
     }
 
-    /** The same after a restart: the volume has data. */
+    /** Like {@link #runs}, but after a restart: the volume has data. */
     static void runsAgain(KubernetesClient client, Pod pod, String address) {
         report(client, pod, address, "{\"data\":\"present\",\"offer\":\"none\"}");
     }

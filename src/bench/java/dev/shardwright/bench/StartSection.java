@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How fast the operator is there: by the flags of its image, without any, and when another one leads before it. */
+/**
+ * Measures the start time of the operator with the JVM flags of its image and without flags, and the time of a leader
+ * change.
+ */
 final class StartSection implements Section {
     private static final String LEASE = "shardwright-operator";
     private static final int SECONDS = 2;
@@ -82,7 +85,7 @@ final class StartSection implements Section {
 
     private static double deployed(Installation installation, FirstReconcile first, List<Start> starts, boolean rest) {
         try (first) {
-            free(installation);
+            deleteLease(installation);
             installation.operator().scaleWithoutWaiting(1);
             OperatorProcess process = FastWaiting.when("the process", () -> installation.operator().pods().stream()
                     .flatMap(p -> OperatorProcess.in(p).stream())
@@ -96,7 +99,7 @@ final class StartSection implements Section {
 
     private static double plain(Installation installation, FirstReconcile first, List<Start> starts, boolean rest) {
         try (first) {
-            free(installation);
+            deleteLease(installation);
             try (HostOperator operator = HostOperator.start()) {
                 starts.add(start(operator.process(), operator.endpoint(), first));
                 return rest ? memory(first, operator.process()) : 0;
@@ -109,19 +112,19 @@ final class StartSection implements Section {
                 FastWaiting.when("ready", () -> endpoint.ready() ? Optional.of(Instant.now()) : Optional.empty());
         Instant began = process.started();
         Start start = new Start(FastWaiting.seconds(began, ready), FastWaiting.seconds(began, first.await()));
-        Console.say("  ready and first reconcile after " + start);
+        Console.print("  ready and first reconcile after " + start);
         return start;
     }
 
-    /** At rest, and without the cluster that it has seen. */
+    /** Deletes the cluster, and returns the memory of the idle operator. */
     private static double memory(FirstReconcile first, OperatorProcess process) {
         first.close();
         Pause.of("without clusters", BenchSetting.REST.seconds());
         return process.memory();
     }
 
-    /** What an earlier operator left is not what a start waits for. */
-    private static void free(Installation installation) {
+    /** Deletes the lease of the previous operator, so that the next one does not wait for it. */
+    private static void deleteLease(Installation installation) {
         installation
                 .client()
                 .leases()
@@ -144,7 +147,7 @@ final class StartSection implements Section {
                     .delete();
             FastWaiting.when("another leader", () -> leader(installation).filter(l -> !l.equals(leader)));
             seconds.add(FastWaiting.seconds(stopped, Instant.now()));
-            Console.say("  another leads after %.2f s".formatted(seconds.getLast()));
+            Console.print("  another leads after %.2f s".formatted(seconds.getLast()));
             installation.operator().awaitReady();
         }
         return seconds;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The figures as Markdown, between two marks of a page. */
+/** The figures as Markdown tables, which are placed between two markers in a page. */
 final class Table {
     private static final String BEGIN = "<!-- bench -->\n";
     private static final String END = "<!-- /bench -->";
@@ -24,7 +24,7 @@ final class Table {
 
     private Table() {}
 
-    /** The page with this text in the place of earlier figures. */
+    /** Returns the page with this text in place of the earlier figures. */
     static String into(String page, String figures) {
         int from = page.indexOf(BEGIN);
         int to = page.indexOf(END);
@@ -43,7 +43,7 @@ final class Table {
                         .collect(Collectors.joining());
     }
 
-    /** One table for all sections, and on what they were measured. */
+    /** One table for all sections, followed by the dates and machines of the measurements. */
     static String all(Report report) {
         return "| what | figure | goal | ECK |\n|---|---|---|---|\n"
                 + report.parts().stream().map(Table::rows).collect(Collectors.joining())
@@ -67,11 +67,11 @@ final class Table {
     }
 
     private static String machines(Report report) {
-        List<String> told = report.parts().stream()
+        List<String> descriptions = report.parts().stream()
                 .map(part -> part.date() + ", " + part.machine())
                 .distinct()
                 .toList();
-        return told.stream()
+        return descriptions.stream()
                 .map(machine -> "%s (%s).\n"
                         .formatted(
                                 machine,

@@ -3,15 +3,15 @@ package dev.shardwright.bench;
 import java.util.Optional;
 
 /**
- * What is asked of so many clusters, and what ECK needs for them. Nothing is asked of a number that the table of goals does
- * not name.
+ * The goals for a number of clusters, and the figures of ECK for that number. Only 50, 200 and 1,000 clusters have
+ * goals.
  *
  * @param seconds until all StatefulSets exist
  * @param writes  for each cluster until then
  * @param cpu     seconds until then
  * @param memory  resident, in MB
  * @param idle    CPU seconds in an idle minute
- * @param eck     the rival's
+ * @param eck     the figures of ECK
  */
 record Targets(
         Optional<Goal> seconds,
@@ -21,7 +21,7 @@ record Targets(
         Optional<Goal> idle,
         Eck eck) {
 
-    /** The rival's figures in words; null where it was not measured. */
+    /** The figures of ECK as text; null if a figure was not measured. */
     record Eck(String seconds, String writes, String cpu, String memory, String idle) {
         static final Eck UNKNOWN = new Eck(null, null, null, null, null);
     }

@@ -27,17 +27,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The quickstart sample becomes a cluster, and not much slower than the same StatefulSets applied by hand. */
+/** The quickstart sample becomes green, and not much more slowly than the same StatefulSets without an operator. */
 @EndToEnd
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("A1 quickstart")
 class A01QuickstartTest {
     private static final ClusterManifest SAMPLE = ClusterManifest.read(Path.of("samples", "quickstart.yaml"));
-    private static final double MOST_TIMES_SLOWER = 1.15;
-    private static final int MOST_WRITES = 40;
+    private static final double MAX_TIME_RATIO = 1.15;
+    private static final int MAX_WRITES = 40;
 
-    private final List<Double> ours = new ArrayList<>();
+    private final List<Double> withOperator = new ArrayList<>();
     private final List<Double> byHand = new ArrayList<>();
     private final List<Integer> writes = new ArrayList<>();
 
@@ -45,13 +45,14 @@ class A01QuickstartTest {
     @DisplayName("A1 quickstart: green, 5/5, one UUID, at most 40 writes")
     void quickstart(TestNamespaces namespaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
-        ours(namespaces, audit);
+        withOperator(namespaces, audit);
         checkWrites(figures, "");
     }
 
     @Test
     @Tag("full")
-    @DisplayName("A1 quickstart, three runs: green, 5/5, one UUID, at most 40 writes and 1.15 times the time by hand")
+    @DisplayName("A1 quickstart, three runs: green, 5/5, one UUID, at most 40 writes, at most 1.15 times as long as"
+            + " without the operator")
     void threeRuns(TestNamespaces namespaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
         for (int run = 0; run < 3; run++) {
@@ -60,43 +61,43 @@ class A01QuickstartTest {
         checkWrites(figures, "-three-runs");
         figures.record("by-hand-seconds-to-green", byHand);
         figures.record("quickstart-time-ratio", ratio());
-        assertThat(ratio()).as("time to green against by hand").isLessThanOrEqualTo(MOST_TIMES_SLOWER);
+        assertThat(ratio()).as("time to green, relative to the baseline").isLessThanOrEqualTo(MAX_TIME_RATIO);
     }
 
     private void checkWrites(Figures figures, String suffix) {
-        figures.record("quickstart-seconds-to-green" + suffix, ours);
+        figures.record("quickstart-seconds-to-green" + suffix, withOperator);
         if (!writes.isEmpty()) {
             figures.record("quickstart-api-writes" + suffix, writes);
             assertThat(writes).as("writes of the operator until green").allSatisfy(n -> assertThat(n)
-                    .isLessThanOrEqualTo(MOST_WRITES));
+                    .isLessThanOrEqualTo(MAX_WRITES));
         }
     }
 
     private double ratio() {
-        return Figures.median(ours) / Figures.median(byHand);
+        return Figures.median(withOperator) / Figures.median(byHand);
     }
 
-    /** One run of each; which is first alternates, as the second finds warmer caches. */
+    /** Runs both variants once. The order alternates, because the second one benefits from warm caches. */
     private void pair(TestNamespaces namespaces, AuditLog audit) {
-        if (ours.size() % 2 == 0) {
+        if (withOperator.size() % 2 == 0) {
             byHand(namespaces);
-            ours(namespaces, audit);
+            withOperator(namespaces, audit);
         } else {
-            ours(namespaces, audit);
+            withOperator(namespaces, audit);
             byHand(namespaces);
         }
     }
 
-    private void ours(TestNamespaces namespaces, AuditLog audit) {
+    private void withOperator(TestNamespaces namespaces, AuditLog audit) {
         TestNamespace namespace = namespaces.open("a1");
         Instant began = Instant.now();
         Cluster cluster = namespace.apply(SAMPLE);
         int nodes = spec().totalReplicas();
         Elastic elastic = cluster.elastic().awaitGreen(nodes, Cluster.FORMATION);
         Instant green = Instant.now();
-        ours.add(seconds(began, green));
+        withOperator.add(seconds(began, green));
         cluster.awaitGreen();
-        Console.say("  our quickstart: green after %.1f s, Ready after %.1f s"
+        Console.print("  our quickstart: green after %.1f s, Ready after %.1f s"
                 .formatted(seconds(began, green), seconds(began, Instant.now())));
 
         assertThat(cluster.status().orElseThrow().nodes()).isEqualTo(nodes + "/" + nodes);
@@ -110,7 +111,7 @@ class A01QuickstartTest {
             Requests made = audit.of(Operator.USER, began, Instant.now())
                     .in(namespace.name())
                     .writes();
-            Console.say("  " + made + ", of these events: " + made.events().size());
+            Console.print("  " + made + ", of these events: " + made.events().size());
             writes.add(made.size());
         }
         namespace.delete();
@@ -122,7 +123,7 @@ class A01QuickstartTest {
         Instant began = Instant.now();
         baseline.apply(namespace).awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
         byHand.add(seconds(began, Instant.now()));
-        Console.say("  by hand: green after %.1f s".formatted(byHand.getLast()));
+        Console.print("  by hand: green after %.1f s".formatted(byHand.getLast()));
         namespace.delete();
     }
 

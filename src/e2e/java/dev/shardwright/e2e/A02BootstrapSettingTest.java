@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** cluster.initial_master_nodes is there for the first formation, and never again. */
+/** cluster.initial_master_nodes is set only while the cluster forms for the first time. */
 @EndToEnd
 @Order(EndToEnd.LONG)
 @ResourceLock(SharedCluster.LOCK)
@@ -43,8 +43,7 @@ class A02BootstrapSettingTest {
 
     @Test
     @Order(1)
-    @DisplayName(
-            "A2 initial_master_nodes is in the masters' configuration while the cluster forms, in a data node's never")
+    @DisplayName("A2 while the cluster forms, initial_master_nodes is set on the masters and not on the data nodes")
     void whileForming(SharedCluster shared) {
         Map<String, String> configurations = shared.formation().configurations();
 
@@ -59,14 +58,14 @@ class A02BootstrapSettingTest {
         Cluster cluster = shared.green();
         for (Pod pod : cluster.pods()) {
             assertThat(effective(cluster, Pods.name(pod)).isMissingNode())
-                    .as("the running process of %s goes without", Pods.name(pod))
+                    .as("the setting is absent from the running process of %s", Pods.name(pod))
                     .isEqualTo(Pods.name(pod).contains("-data-"));
         }
     }
 
     @Test
     @Order(2)
-    @DisplayName("A2 initial_master_nodes is dropped once the cluster has a UUID, with 0 pod restarts")
+    @DisplayName("A2 initial_master_nodes is removed when the cluster has a UUID, with 0 pod restarts")
     void droppedWithoutRestart(SharedCluster shared) {
         Cluster cluster = shared.green();
 
@@ -84,15 +83,17 @@ class A02BootstrapSettingTest {
         assertThat(cluster.status().orElseThrow().bootstrap().state()).isEqualTo(BootstrapStatus.State.Complete);
         assertThat(cluster.status().orElseThrow().bootstrap().initialMasterNodes())
                 .containsExactlyInAnyOrder(MASTERS);
-        // Time enough for a restart that the drop would have caused to begin.
+        // If the removal caused a restart, it would begin within this time.
         Waiting.during(
-                "no pod changes after the drop", Duration.ofSeconds(20), cluster::progress, () -> cluster.incarnations()
-                        .equals(shared.formation().incarnations()));
-        // The masters' StatefulSet changes once, when the cluster has formed; the data nodes' never.
+                "no pod changes after the removal",
+                Duration.ofSeconds(20),
+                cluster::progress,
+                () -> cluster.incarnations().equals(shared.formation().incarnations()));
+        // The StatefulSet of the masters changes once, after the cluster has formed. The other one never changes.
         assertThat(cluster.statefulSets())
                 .extracting(s -> s.getMetadata().getName(), s -> s.getMetadata().getGeneration())
                 .containsExactlyInAnyOrder(tuple("five-master", 2L), tuple("five-data", 1L));
-        // That makes no pod outdated.
+        // This change does not make any pod outdated.
         Set<String> wanted =
                 cluster.statefulSets().stream().map(Observation::revisionOf).collect(Collectors.toSet());
         assertThat(cluster.pods()).allSatisfy(pod -> assertThat(wanted).contains(Observation.revisionOf(pod)));
@@ -100,7 +101,7 @@ class A02BootstrapSettingTest {
 
     @Test
     @Order(3)
-    @DisplayName("A2 initial_master_nodes is absent from a master that is deleted afterwards, and it rejoins")
+    @DisplayName("A2 a master whose pod is deleted later rejoins without initial_master_nodes")
     void masterRejoinsWithout(SharedCluster shared) {
         Cluster cluster = shared.green();
         String uuid = cluster.uuid();
@@ -119,7 +120,7 @@ class A02BootstrapSettingTest {
         assertThat(cluster.elastic().uuids()).containsExactly(uuid);
     }
 
-    /** The setting as the running process of the node has it. */
+    /** The value of the setting in the running process of the node. */
     private static JsonNode effective(Cluster cluster, String node) {
         JsonNode nodes = cluster.elastic().get("/_nodes/" + node + "/settings").path("nodes");
         assertThat(nodes.size()).as("nodes called " + node).isEqualTo(1);

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The operator may die at any moment of the formation: there is one cluster, and it becomes green. */
+/** If the operator is killed at any time while a cluster forms, exactly one cluster forms and becomes green. */
 @EndToEnd
 @Isolated("kills the operator")
 @DisplayName("A3 operator killed while the cluster forms")
 class A03OperatorKilledTest {
     private static final int KILLS = 10;
-    /** The longest wait before a kill. The first kill always hits the formation, which takes longer than this. */
+    /** The longest wait before a kill. Forming takes longer, so the first kill always happens during it. */
     private static final int LONGEST_PAUSE_MILLIS = 8_000;
 
     private final long seed = Long.getLong("e2e.seed", System.nanoTime());
@@ -35,7 +35,7 @@ class A03OperatorKilledTest {
 
     @BeforeEach
     void ready(Operator operator) {
-        Console.say("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
+        Console.print("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
         operator.awaitReady();
     }
 
@@ -50,7 +50,7 @@ class A03OperatorKilledTest {
         int kills = 0;
         while (kills < KILLS) {
             int hits = form(namespaces, operator, KILLS - kills, LONGEST_PAUSE_MILLIS);
-            assertThat(hits).as("kills that hit this formation").isPositive();
+            assertThat(hits).as("kills while this cluster formed").isPositive();
             kills += hits;
         }
     }
@@ -64,7 +64,7 @@ class A03OperatorKilledTest {
                 .isPresent());
 
         assertThat(form(namespaces, operator, 2, LONGEST_PAUSE_MILLIS))
-                .as("kills that hit a formation")
+                .as("kills while a cluster formed")
                 .isPositive();
     }
 
@@ -76,10 +76,10 @@ class A03OperatorKilledTest {
         for (int i = 0; i < KILLS; i++) {
             kills += form(namespaces, operator, 1, LONGEST_PAUSE_MILLIS * 3);
         }
-        assertThat(kills).as("kills that hit a formation").isGreaterThanOrEqualTo(KILLS / 2);
+        assertThat(kills).as("kills while a cluster formed").isGreaterThanOrEqualTo(KILLS / 2);
     }
 
-    /** Forms a cluster of three, kills the operator so often on the way, and says how many kills came before green. */
+    /** Forms a cluster of three nodes and kills the operator up to {@code kills} times. Returns the number of kills. */
     private int form(TestNamespaces namespaces, Operator operator, int kills, int longestPauseMillis) {
         var namespace = namespaces.open("a3");
         Instant began = Instant.now();
@@ -90,7 +90,7 @@ class A03OperatorKilledTest {
 
             while (done < kills
                     && !Waiting.within(Duration.ofMillis(random.nextInt(longestPauseMillis)), cluster::isGreen)) {
-                Console.say("  kill %d, %.1f s into the formation: %s"
+                Console.print("  kill %d, %.1f s into the formation: %s"
                         .formatted(
                                 done + 1,
                                 Duration.between(began, Instant.now()).toMillis() / 1000.0,
@@ -99,9 +99,9 @@ class A03OperatorKilledTest {
                 done++;
             }
             cluster.awaitGreen();
-            assertThat(uuids.seen()).as("UUIDs that the status has ever named").isSubsetOf(cluster.uuid());
+            assertThat(uuids.seen()).as("UUIDs that the status has reported").isSubsetOf(cluster.uuid());
         }
-        assertThat(cluster.elastic().uuids()).as("UUIDs that the nodes name").containsExactly(cluster.uuid());
+        assertThat(cluster.elastic().uuids()).as("UUIDs that the nodes report").containsExactly(cluster.uuid());
         assertThat(cluster.elastic().nodes()).hasSize(3);
         namespace.delete();
         return done;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Volumes keep the cluster: whatever is deleted above them, it comes back as the same one. */
+/** If the volumes are kept, the same cluster starts again after its resource or its pods are deleted. */
 @EndToEnd
 @ResourceLock(SharedCluster.LOCK)
 @DisplayName("A4 kept volumes")
@@ -24,7 +24,7 @@ class A04KeptVolumesTest {
     private static final int DOCUMENTS = 1000;
 
     @Test
-    @DisplayName("A4 resource deleted and applied again over kept volumes: same UUID, documents there")
+    @DisplayName("A4 resource deleted and applied again with kept volumes: same UUID, same documents")
     void deletedAndReapplied(SharedCluster shared) {
         Cluster cluster = shared.green();
         String uuid = cluster.uuid();
@@ -37,20 +37,20 @@ class A04KeptVolumesTest {
                 .hasSize(5)
                 .isEqualTo(claims);
         assertThat(cluster.claims())
-                .as("nothing by which Argo CD takes them for its own")
+                .as("claims without the label that Argo CD uses to track resources")
                 .noneMatch(c -> c.getMetadata().getLabels().containsKey(Labels.INSTANCE));
 
         cluster.namespace().apply(shared.manifest());
         cluster.awaitGreen();
 
-        same(cluster, uuid, "before-delete");
+        assertSameCluster(cluster, uuid, "before-delete");
         assertThat(claims(cluster)).isEqualTo(claims);
         cluster.elastic().send("DELETE", "/before-delete", null);
     }
 
     @Test
     @Tag("full")
-    @DisplayName("A4 all pods deleted at once: same UUID, documents there")
+    @DisplayName("A4 all pods deleted at once: same UUID, same documents")
     void allPodsDeleted(SharedCluster shared) {
         Cluster cluster = shared.green();
         String uuid = cluster.uuid();
@@ -72,17 +72,17 @@ class A04KeptVolumesTest {
         cluster.elastic().awaitGreen(5, Cluster.FORMATION);
         cluster.awaitGreen();
 
-        same(cluster, uuid, "before-loss");
+        assertSameCluster(cluster, uuid, "before-loss");
         cluster.elastic().send("DELETE", "/before-loss", null);
     }
 
-    private static void same(Cluster cluster, String uuid, String index) {
+    private static void assertSameCluster(Cluster cluster, String uuid, String index) {
         assertThat(cluster.uuid()).isEqualTo(uuid);
         assertThat(cluster.elastic().uuids()).containsExactly(uuid);
         assertThat(cluster.elastic().count(index)).isEqualTo(DOCUMENTS);
     }
 
-    /** The claims with the identity of the cluster whose data they hold. */
+    /** The UID of each volume claim, with the cluster UUID from its label. */
     private static Set<String> claims(Cluster cluster) {
         return cluster.claims().stream()
                 .map(c -> c.getMetadata().getUid() + " "

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** vm.max_map_count is raised by the operator's pods; where they may not, the failure explains itself. */
+/** An init container raises vm.max_map_count. Without it, a condition explains the failure. */
 @EndToEnd
 @Isolated("changes a setting of the hosts")
 @DisplayName("A5 vm.max_map_count")
@@ -38,7 +38,7 @@ class A05MaxMapCountTest {
     }
 
     @AfterEach
-    void putBack(Hosts hosts) {
+    void restore(Hosts hosts) {
         before.forEach((node, value) -> hosts.run(node, "echo " + value + " >" + FILE));
     }
 
@@ -63,7 +63,7 @@ class A05MaxMapCountTest {
 
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(3));
 
-        Console.say("  " + stalled.getReason() + ": " + stalled.getMessage());
+        Console.print("  " + stalled.getReason() + ": " + stalled.getMessage());
         assertThat(stalled.getMessage()).contains("vm.max_map_count", TOO_LOW, ENOUGH, "InitContainer");
         assertThat(cluster.pods()).allSatisfy(pod -> assertThat(pod.getSpec().getInitContainers())
                 .allSatisfy(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every file that we hand to users works as it is. The quickstart and folders for kubectl apply -k have their own tests. */
+/** Every sample works unchanged. The quickstart and the folders for kubectl apply -k have their own tests. */
 @EndToEnd
 @DisplayName("A6 samples")
 class A06SamplesTest {
@@ -33,7 +33,7 @@ class A06SamplesTest {
         reachesReady("custom-users.yaml", namespaces);
     }
 
-    /** Several at a time: half of the time is spent waiting. */
+    /** Runs in parallel, because the tests spend half of their time waiting. */
     @Tag("full")
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "A6 sample {0} reaches Ready")

@@ -32,7 +32,7 @@ class A07RestrictedTest {
     }
 
     @Test
-    @DisplayName("A7 restricted namespace: a cluster that needs the privileged init container says so")
+    @DisplayName("A7 restricted namespace: a cluster that needs the privileged init container reports Stalled")
     void refusedAndExplained(TestNamespaces namespaces) {
         Cluster cluster = namespaces.open("a7").enforce("restricted").apply(ClusterManifest.load("single"));
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Mistakes of a user on a running cluster: each is told in words, and nothing changes. */
+/** Invalid changes to a running cluster: a message explains each one, and the cluster does not change. */
 @EndToEnd
 @Tag("full")
 @Tag(EndToEnd.MEASURES)
@@ -41,8 +41,8 @@ class A08BadInputTest {
     private static final String MISSING_VERSION = "9.5.99";
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final Duration LATER = Duration.ofMinutes(4);
-    private static final Duration STANDING = Duration.ofSeconds(15);
-    private static final int HANDFUL = 5;
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(15);
+    private static final int MAX_REQUESTS = 5;
 
     private static Cluster cluster;
     private static Cluster old;
@@ -71,19 +71,20 @@ class A08BadInputTest {
 
     @ParameterizedTest(name = "A8 {0}")
     @MethodSource("dev.shardwright.e2e.BadInput#explained")
-    @DisplayName("A8 explained, nothing changes, no hot loop, and the fix is taken:")
+    @DisplayName("A8 explained, nothing changes, no hot loop, and the corrected spec is accepted:")
     void explained(BadInput input, AuditLog audit) {
-        standsAndIsFixed(cluster, GOOD, input.change().apply(GOOD), input.words(), audit);
+        assertUnchangedUntilFixed(cluster, GOOD, input.change().apply(GOOD), input.words(), audit);
     }
 
     @Test
-    @DisplayName("A8 unsupported jump from 7.17 to 9: explained, nothing changes, no hot loop, and the fix is taken")
+    @DisplayName("A8 unsupported upgrade from 7.17 to 9: explained, nothing changes, no hot loop, and the corrected"
+            + " spec is accepted")
     void jump(AuditLog audit) {
-        standsAndIsFixed(old, OLD, OLD.put("/version", "9.0.0"), List.of("7.17.29", "9.0.0", "8.19"), audit);
+        assertUnchangedUntilFixed(old, OLD, OLD.put("/version", "9.0.0"), List.of("7.17.29", "9.0.0", "8.19"), audit);
     }
 
     @Test
-    @DisplayName("A8 names too long: refused or explained, and nothing is made")
+    @DisplayName("A8 names too long: refused or explained, and nothing is created")
     void namesTooLong() {
         ClusterManifest manifest = GOOD.named("a-cluster-with-a-name-that-leaves-no-room-for-anything-else");
 
@@ -98,7 +99,7 @@ class A08BadInputTest {
     }
 
     @Test
-    @DisplayName("A8 version without an image, new cluster: the condition says so, and the fix is taken")
+    @DisplayName("A8 version without an image, new cluster: Stalled reports it, and the corrected spec is applied")
     void imageMissingFromTheStart() {
         ClusterManifest manifest = GOOD.named("new");
         cluster.namespace().apply(manifest.put("/version", MISSING_VERSION));
@@ -114,8 +115,8 @@ class A08BadInputTest {
     }
 
     @Test
-    @DisplayName(
-            "A8 version without an image, running cluster: one node at most, told in Stalled, and going back is taken")
+    @DisplayName("A8 version without an image, running cluster: at most one node restarts, Stalled reports it, and"
+            + " reverting works")
     void imageMissingLater() {
         Map<String, String> before = cluster.incarnations();
         cluster.namespace().apply(GOOD.put("/version", MISSING_VERSION));
@@ -123,8 +124,8 @@ class A08BadInputTest {
         Condition stalled = cluster.await("Stalled", "True", LATER);
         assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
         Waiting.during(
-                "no further node is touched",
-                STANDING,
+                "no further node restarts",
+                STABLE_PERIOD,
                 cluster::progress,
                 () -> cluster.incarnations().entrySet().stream()
                                 .filter(pod -> !pod.getValue().equals(before.get(pod.getKey())))
@@ -137,7 +138,7 @@ class A08BadInputTest {
     }
 
     @Test
-    @DisplayName("A8 new cluster without a master pool: refused, and nothing is made")
+    @DisplayName("A8 new cluster without a master pool: refused, and nothing is created")
     void newWithoutMasters() {
         ClusterManifest manifest = GOOD.named("headless").putInPool("node", "roles", "[data]");
 
@@ -148,40 +149,40 @@ class A08BadInputTest {
                 .isEmpty();
     }
 
-    private static void standsAndIsFixed(
-            Cluster on, ClusterManifest good, ClusterManifest bad, List<String> words, AuditLog audit) {
-        ObjectVersions before = ObjectVersions.of(on);
+    private static void assertUnchangedUntilFixed(
+            Cluster target, ClusterManifest good, ClusterManifest bad, List<String> words, AuditLog audit) {
+        ObjectVersions before = ObjectVersions.of(target);
         Optional<String> refused = apply(bad);
         if (refused.isPresent()) {
             assertThat(refused.get()).contains(words);
-            assertThat(ObjectVersions.of(on)).isEqualTo(before);
+            assertThat(ObjectVersions.of(target)).isEqualTo(before);
             return;
         }
 
-        Condition stalled = on.await("Stalled", "True", SOON);
-        Console.say("  " + stalled.getReason() + ": " + stalled.getMessage());
+        Condition stalled = target.await("Stalled", "True", SOON);
+        Console.print("  " + stalled.getReason() + ": " + stalled.getMessage());
         assertThat(stalled.getMessage()).contains(words);
         assertThat(stalled.getReason()).isIn("InvalidSpec", "SecretMissing", "InvalidPodTemplate");
-        assertThat(on.is("Ready")).as("the cluster goes on working").isTrue();
+        assertThat(target.is("Ready")).as("the cluster is still Ready").isTrue();
 
         Instant from = Instant.now();
-        Waiting.during("nothing changes", STANDING, on::progress, () -> ObjectVersions.of(on)
+        Waiting.during("nothing changes", STABLE_PERIOD, target::progress, () -> ObjectVersions.of(target)
                 .equals(before));
         if (audit.available()) {
             Requests made = audit.of(Operator.USER, from, Instant.now())
-                    .in(on.namespace().name());
+                    .in(target.namespace().name());
             assertThat(made.writes().size() + made.reads().size())
-                    .as("a hot loop? " + made)
-                    .isLessThanOrEqualTo(HANDFUL);
+                    .as("requests while stalled, which would show a hot loop: " + made)
+                    .isLessThanOrEqualTo(MAX_REQUESTS);
         }
 
-        on.namespace().apply(good);
-        on.await("Stalled", "False", SOON);
-        on.awaitGreen();
-        assertThat(ObjectVersions.of(on)).isEqualTo(before);
+        target.namespace().apply(good);
+        target.await("Stalled", "False", SOON);
+        target.awaitGreen();
+        assertThat(ObjectVersions.of(target)).isEqualTo(before);
     }
 
-    /** Applies it and gives the API server's objection, if it has one. */
+    /** Applies the manifest, and returns the error message if the API server rejects it. */
     private static Optional<String> apply(ClusterManifest manifest) {
         try {
             cluster.namespace().apply(manifest);
@@ -189,7 +190,7 @@ class A08BadInputTest {
         } catch (KubernetesClientException e) {
             String message =
                     e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
-            Console.say("  refused: " + message);
+            Console.print("  refused: " + message);
             return Optional.of(message);
         }
     }

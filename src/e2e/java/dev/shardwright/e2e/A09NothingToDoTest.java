@@ -19,36 +19,39 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A cluster that is as it should be costs nothing. */
+/** For a cluster that matches its spec, the operator writes nothing and sends few requests. */
 @EndToEnd
 @Tag(EndToEnd.MEASURES)
 @Isolated("counts what the operator does when nothing happens")
 @DisplayName("A9 nothing to do")
 class A09NothingToDoTest {
-    private static final int MOST_A_MINUTE = 6;
+    private static final int MAX_REQUESTS_PER_MINUTE = 6;
 
-    /** Of events alone an API server sends no bookmarks: when it ends their watch, its beginning may be forgotten by then. */
+    /**
+     * The API server sends no bookmarks for events. When it ends their watch, the client may have to list them again.
+     */
     private static final Duration SHORTEST_WATCH = Duration.ofMinutes(5);
 
     @Test
     @DisplayName("A9 no-op, 2 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
     void twoMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
-        quiet(shared, audit, operator, figures, Duration.ofMinutes(2));
+        assertIdle(shared, audit, operator, figures, Duration.ofMinutes(2));
     }
 
     @Test
     @Tag("full")
     @DisplayName("A9 no-op, 10 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
     void tenMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
-        quiet(shared, audit, operator, figures, Duration.ofMinutes(10));
+        assertIdle(shared, audit, operator, figures, Duration.ofMinutes(10));
     }
 
-    private static void quiet(SharedCluster shared, AuditLog audit, Operator operator, Figures figures, Duration time) {
+    private static void assertIdle(
+            SharedCluster shared, AuditLog audit, Operator operator, Figures figures, Duration time) {
         audit.require();
         operator.awaitReady();
         Cluster cluster = shared.green();
         HttpTrace trace = HttpTrace.start(cluster);
-        settled(cluster, audit);
+        awaitNoWrites(cluster, audit);
 
         Instant from = Instant.now();
         Waiting.during("green and nothing to do", time, cluster::progress, cluster::isGreen);
@@ -58,25 +61,25 @@ class A09NothingToDoTest {
         long toElasticsearch = trace.requests(from, from.plus(time));
         trace.stop();
         Requests made = audit.of(Operator.USER, from, to);
-        double aMinute = (double) toElasticsearch / time.toMinutes();
-        Console.say("  the operator: " + made + "; to Elasticsearch " + aMinute + " a minute");
+        double perMinute = (double) toElasticsearch / time.toMinutes();
+        Console.print("  the operator: " + made + "; to Elasticsearch " + perMinute + " a minute");
         figures.record("no-op-writes", made.writes().size());
         figures.record("no-op-reads", made.reads().size());
-        figures.record("no-op-elasticsearch-requests-a-minute", aMinute);
+        figures.record("no-op-elasticsearch-requests-a-minute", perMinute);
         assertThat(made.writes().all()).as("writes").isEmpty();
-        Requests eventsAnew = made.reads().where(r -> r.verb().equals("list")).events();
-        assertThat(eventsAnew.size())
+        Requests eventLists = made.reads().where(r -> r.verb().equals("list")).events();
+        assertThat(eventLists.size())
                 .as("lists of events after the end of a watch")
                 .isLessThanOrEqualTo(1 + (int) time.dividedBy(SHORTEST_WATCH));
-        assertThat(made.reads().where(r -> !eventsAnew.all().contains(r)).all())
+        assertThat(made.reads().where(r -> !eventLists.all().contains(r)).all())
                 .as("uncached reads")
                 .isEmpty();
-        assertThat(aMinute).as("requests to Elasticsearch a minute").isLessThanOrEqualTo(MOST_A_MINUTE);
-        assertThat(toElasticsearch).as("the operator does look").isPositive();
+        assertThat(perMinute).as("requests to Elasticsearch a minute").isLessThanOrEqualTo(MAX_REQUESTS_PER_MINUTE);
+        assertThat(toElasticsearch).as("the operator polls Elasticsearch").isPositive();
     }
 
-    /** What comes before (a formation, a restart) has to be over: 20 seconds without a write. */
-    private static void settled(Cluster cluster, AuditLog audit) {
+    /** Waits until earlier work, such as a formation or a restart, has ended: 20 seconds without a write. */
+    private static void awaitNoWrites(Cluster cluster, AuditLog audit) {
         Waiting.until(
                 "20 s without a write",
                 Duration.ofMinutes(3),

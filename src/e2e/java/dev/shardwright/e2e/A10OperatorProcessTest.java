@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What the operator's own process takes: time to start, and memory. */
+/** Measures the startup time and the memory of the operator's process. */
 @EndToEnd
 @Tag("full")
 @Isolated("stops the operator")
@@ -63,7 +63,7 @@ class A10OperatorProcessTest {
         cluster.namespace().close();
     }
 
-    /** A resource that waits while the operator is away: its first status is the end of the first reconcile. */
+    /** Creates a resource while the operator is stopped. Its first status marks the end of the first reconcile. */
     private static double startToFirstReconcile(TestNamespaces namespaces, Operator operator, Hosts hosts) {
         operator.scale(0);
         TestNamespace namespace = namespaces.open("a10-first");
@@ -80,7 +80,7 @@ class A10OperatorProcessTest {
         return seconds;
     }
 
-    /** When the process began: its own clock counts from the boot of the machine, in hundredths of a second. */
+    /** The start time of the process. /proc gives it in hundredths of a second since the machine booted. */
     private static Instant started(Operator operator, Hosts hosts) {
         Pod pod = operator.pods().getFirst();
         String process = hosts.processes(pod, Operator.CONTAINER).getFirst();

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Other people and controllers write to our objects too. */
+/** Users and other controllers also write to the operator's objects. */
 @EndToEnd
 @Tag("full")
 @Tag(EndToEnd.MEASURES)
 @Isolated("counts the writes of the operator")
 @DisplayName("A11 foreign fields")
 class A11ForeignFieldsTest {
-    /** What a load balancer controller writes: a finalizer, an annotation, fields of the spec, an address in the status. */
+    /** What a load balancer controller writes: a finalizer, an annotation, spec fields, an address in the status. */
     private static final String CONTROLLER = """
             {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "single-http",
               "annotations": {"load-balancer.example.com/id": "lb-17"},
@@ -54,7 +54,8 @@ class A11ForeignFieldsTest {
     }
 
     @Test
-    @DisplayName("A11 a user's label on our Service and another controller's fields are left alone, no write ping-pong")
+    @DisplayName("A11 the operator keeps a user's label and another controller's fields on its Service, and does not"
+            + " write to the Service")
     void leftAlone(TestNamespaces namespaces, Operator operator, AuditLog audit) {
         operator.awaitReady();
         Cluster cluster = namespaces
@@ -81,11 +82,15 @@ class A11ForeignFieldsTest {
                 .as("node port")
                 .isPositive();
 
-        // Passes in which the operator has work to do: its pod goes and comes back.
+        // Delete the pod, so that the operator reconciles the cluster several times.
         cluster.deletePod("single-node-0");
-        Waiting.until("the loss seen", Duration.ofMinutes(1), cluster::progress, () -> !cluster.isGreen());
+        Waiting.until(
+                "the status to report the lost pod",
+                Duration.ofMinutes(1),
+                cluster::progress,
+                () -> !cluster.isGreen());
         cluster.awaitGreen();
-        Waiting.during("the Service as others left it", Duration.ofSeconds(60), cluster::progress, () -> service.get()
+        Waiting.during("the Service is unchanged", Duration.ofSeconds(60), cluster::progress, () -> service.get()
                 .getMetadata()
                 .getResourceVersion()
                 .equals(written.getMetadata().getResourceVersion()));

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The other cases rely on a writer and a watch: they notice what they are there to notice. */
+/** Other tests rely on {@link ChangeMonitor}. This test checks that it detects failures. */
 @EndToEnd
 @Tag("full")
-@DisplayName("B0 the witness")
+@DisplayName("B0 ChangeMonitor")
 class B00ChangeMonitorTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
     @Test
-    @DisplayName("B0 the witness notices a document that is gone, one that was changed, red, and a restarted pod")
-    void notices(TestNamespaces namespaces, Operator operator) {
+    @DisplayName("B0 ChangeMonitor detects a deleted document, a changed document, red health and a restarted pod")
+    void detectsFailures(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         Cluster cluster =
                 namespaces.open("b0").apply(ClusterManifest.load("single")).awaitGreen();
@@ -35,7 +35,7 @@ class B00ChangeMonitorTest {
             cluster.elastic().send("DELETE", "/single/_doc/7", null);
             cluster.elastic().send("PUT", "/single/_doc/8", "{\"n\":9}");
             cluster.deletePod("single-node-0");
-            Waiting.until("the loss seen", SOON, cluster::progress, () -> !cluster.isGreen());
+            Waiting.until("the status to report the lost pod", SOON, cluster::progress, () -> !cluster.isGreen());
             cluster.awaitSettled(SOON);
             cluster.elastic().send("PUT", "/homeless?wait_for_active_shards=0", """
                     {"settings": {"number_of_replicas": 0, "index.routing.allocation.require._name": "nobody"}}
@@ -48,10 +48,11 @@ class B00ChangeMonitorTest {
                     .satisfiesExactly(gone -> assertThat(gone).startsWith("single/7: "), changed -> assertThat(changed)
                             .startsWith("single/8: "));
             assertThat(monitor.writer().longestWait()).isGreaterThan(Duration.ofSeconds(5));
-            assertThatThrownBy(monitor.seen()::neverRed).isInstanceOf(AssertionError.class);
-            assertThatThrownBy(() -> monitor.seen().neverRestarted(pod -> true)).isInstanceOf(AssertionError.class);
-            assertThat(monitor.seen().restarts(pod -> true)).isEqualTo(1);
-            assertThat(monitor.seen().longestWithoutMaster()).isGreaterThan(Duration.ofSeconds(5));
+            assertThatThrownBy(monitor.history()::neverRed).isInstanceOf(AssertionError.class);
+            assertThatThrownBy(() -> monitor.history().neverRestarted(pod -> true))
+                    .isInstanceOf(AssertionError.class);
+            assertThat(monitor.history().restarts(pod -> true)).isEqualTo(1);
+            assertThat(monitor.history().longestWithoutMaster()).isGreaterThan(Duration.ofSeconds(5));
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nodes come and go while an application writes. */
+/** Adds and removes nodes while an application writes. */
 @EndToEnd
 @Order(EndToEnd.LONGEST)
 @DisplayName("B1 scaling")
@@ -40,27 +40,27 @@ class B01ScalingTest {
     @DisplayName("B1 data 2 -> 4 -> 2 and master 3 -> 1 -> 3: no document lost, an administrator's own entries kept")
     void upAndDown(TestNamespaces namespaces, Figures figures) {
         Cluster cluster = namespaces.open("b1").apply(FIVE).awaitGreen();
-        Leftovers.ofAnAdministrator(cluster);
+        Leftovers.addForeignExclusions(cluster);
         Leftovers before = Leftovers.of(cluster);
         assertThat(before.settings()).containsEntry(Leftovers.FOREIGN_FILTER, Leftovers.FOREIGN_NODE);
         assertThat(before.exclusions()).containsExactly(Leftovers.FOREIGN_NODE);
 
         try (ChangeMonitor monitor =
                 ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"), WrittenIndex.singleCopy("single"))) {
-            carryOut(cluster, replicas(FIVE, "data", 4), A_FEW_NODES);
+            applyAndWait(cluster, replicas(FIVE, "data", 4), A_FEW_NODES);
             assertThat(cluster.elastic().nodes()).contains("five-data-2", "five-data-3");
-            carryOut(cluster, FIVE, A_FEW_NODES);
+            applyAndWait(cluster, FIVE, A_FEW_NODES);
             assertThat(cluster.elastic().nodes())
                     .doesNotContain("five-data-2", "five-data-3")
                     .hasSize(5);
-            carryOut(cluster, replicas(FIVE, "master", 1), A_FEW_NODES);
+            applyAndWait(cluster, replicas(FIVE, "master", 1), A_FEW_NODES);
             assertThat(cluster.elastic().nodes()).containsExactly("five-data-0", "five-data-1", "five-master-0");
-            carryOut(cluster, FIVE, A_FEW_NODES);
+            applyAndWait(cluster, FIVE, A_FEW_NODES);
             assertThat(cluster.elastic().nodes()).hasSize(5);
 
-            before.awaitAgain(cluster);
-            assertThat(monitor.seen().saw(Leftovers.OWN_FILTER))
-                    .as("nodes were drained before they went")
+            before.awaitUnchanged(cluster);
+            assertThat(monitor.history().saw(Leftovers.OWN_FILTER))
+                    .as("nodes were drained before they were removed")
                     .isTrue();
             monitor.finishAndVerify(figures, "scaling")
                     .neverRed()
@@ -79,7 +79,7 @@ class B01ScalingTest {
         Cluster cluster = namespaces.open("b1-mixed").apply(mixed).awaitGreen();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
-            carryOut(cluster, dedicated, EVERY_NODE);
+            applyAndWait(cluster, dedicated, EVERY_NODE);
 
             assertThat(podNames(cluster)).containsExactly("single-data-0", "single-data-1", "single-master-0");
             monitor.finishAndVerify(figures, "mixed-to-dedicated")

@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A newer Elasticsearch, node by node, while an application writes. */
+/** A rolling upgrade of Elasticsearch while an application writes. */
 @EndToEnd
 @DisplayName("B2 upgrade")
 @Tag("full")
@@ -55,7 +55,7 @@ class B02UpgradeTest {
         Leftovers before = Leftovers.of(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            carryOut(cluster, FIVE.put("/version", '"' + wanted + '"'), EVERY_NODE);
+            applyAndWait(cluster, FIVE.put("/version", '"' + wanted + '"'), EVERY_NODE);
 
             assertThat(cluster.status().orElseThrow().version()).isEqualTo(wanted);
             assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());
@@ -64,7 +64,7 @@ class B02UpgradeTest {
                     .neverRed()
                     .noMasterNewerThanData("master")
                     .neverDown(1, podNames(cluster));
-            assertThat(monitor.seen().restarts(pod -> true))
+            assertThat(monitor.history().restarts(pod -> true))
                     .as("restarts of pods")
                     .isEqualTo(5);
             assertThat(monitor.writer().longestWait()).as("write gap").isLessThanOrEqualTo(LONGEST_GAP);

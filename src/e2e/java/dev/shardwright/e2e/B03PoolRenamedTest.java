@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.configured;
 import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.renamed;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Two changes that want the same nodes: a restart that waits, and a new name of the pool. */
+/** Two changes affect the same nodes: a blocked restart, and a new name for their pool. */
 @EndToEnd
 @Order(EndToEnd.LONG)
 @DisplayName("B3 pool renamed while a config change is pending on it")
@@ -31,7 +31,7 @@ class B03PoolRenamedTest {
 
     @Test
     @DisplayName("B3 pool renamed while a config change is pending on it, with an index without replicas:"
-            + " no pod of the old pool is restarted, every document there")
+            + " no pod of the old pool is restarted, no document is lost")
     void drainedNotRestarted(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
         Cluster cluster = namespaces.open("b3").apply(SMALL).awaitGreen();
@@ -41,13 +41,13 @@ class B03PoolRenamedTest {
         try (ChangeMonitor monitor =
                 ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"), WrittenIndex.singleCopy("single"))) {
             cluster.namespace().apply(pending);
-            // The index without replicas is what it waits for: each node holds the only copy of a shard.
+            // The index without replicas blocks the restart, because each node holds the only copy of a shard.
             cluster.awaitPlan(
-                    "the restart of a data node, which has to wait",
+                    "a blocked restart of a data node",
                     Duration.ofMinutes(1),
                     p -> p.node().startsWith("small-data-") && p.intent() == Intent.Restart && p.blockedBy() != null);
 
-            carryOut(cluster, renamed(pending, "data", "store"), EVERY_NODE);
+            applyAndWait(cluster, renamed(pending, "data", "store"), EVERY_NODE);
 
             assertThat(podNames(cluster)).containsExactly("small-master-0", "small-store-0", "small-store-1");
             assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());

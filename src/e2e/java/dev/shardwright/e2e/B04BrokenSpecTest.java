@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ChangeMonitor;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Specs that no node can start with, and the way back. */
+/** Specs with which no node can start, and the recovery after they are corrected. */
 @EndToEnd
 @DisplayName("B4 broken spec")
 @Tag("full")
@@ -30,8 +30,8 @@ class B04BrokenSpecTest {
     private static final ClusterManifest SMALL = ClusterManifest.load("small");
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
     private static final String NOWHERE = "{spec: {nodeSelector: {kubernetes.io/hostname: nowhere}}}";
-    private static final Duration TRIAL = Duration.ofMinutes(4);
-    private static final Duration STANDING = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(20);
 
     @BeforeEach
     void ready(Operator operator) {
@@ -39,8 +39,8 @@ class B04BrokenSpecTest {
     }
 
     @Test
-    @DisplayName("B4 invalid setting on the data pool -> crash loop -> reverted: mended without help, masters never"
-            + " restarted")
+    @DisplayName("B4 invalid setting on the data pool -> crash loop -> reverted: recovers automatically, masters never"
+            + " restart")
     void crashLoop(TestNamespaces namespaces, Figures figures) {
         Cluster cluster = namespaces.open("b4").apply(SMALL).awaitGreen();
 
@@ -49,23 +49,24 @@ class B04BrokenSpecTest {
                     .apply(SMALL.putInPool("data", "config", "{indices.recovery.max_bytes_per_sec: plenty}"));
             Waiting.until(
                     "a data node in a crash loop",
-                    TRIAL,
+                    TIMEOUT,
                     cluster::progress,
                     () -> crashing(cluster).size() == 1);
-            Pod victim = crashing(cluster).getFirst();
-            Waiting.until("the node named", TRIAL, cluster::progress, () -> cluster.plan().stream()
-                    .anyMatch(p -> p.node().equals(Pods.name(victim)) && "Failing".equals(p.state())));
+            Pod crashed = crashing(cluster).getFirst();
+            Waiting.until(
+                    "the plan to report the failing node", TIMEOUT, cluster::progress, () -> cluster.plan().stream()
+                            .anyMatch(p -> p.node().equals(Pods.name(crashed)) && "Failing".equals(p.state())));
             Waiting.during(
-                    "nobody else is touched",
-                    STANDING,
+                    "no other pod crashes",
+                    STABLE_PERIOD,
                     cluster::progress,
                     () -> crashing(cluster).size() == 1);
 
-            carryOut(cluster, SMALL, A_FEW_NODES);
+            applyAndWait(cluster, SMALL, A_FEW_NODES);
 
             monitor.finishAndVerify(figures, "crash-loop")
                     .neverRed()
-                    .neverRestarted(pod -> !pod.equals(Pods.name(victim)));
+                    .neverRestarted(pod -> !pod.equals(Pods.name(crashed)));
         }
     }
 
@@ -83,27 +84,32 @@ class B04BrokenSpecTest {
 
     @Test
     @Tag("full")
-    @DisplayName("B4 a running pool gets an impossible selector: one node waits, the others stay; fixed -> green")
+    @DisplayName("B4 a running pool gets an impossible selector: one pod is Pending, the others keep running; fixed ->"
+            + " green")
     void noLongerScheduled(TestNamespaces namespaces, Figures figures) {
         Cluster cluster = namespaces.open("b4-selector").apply(SMALL).awaitGreen();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             cluster.namespace().apply(SMALL.putInPool("data", "podTemplate", NOWHERE));
-            Waiting.until("a data node Pending", TRIAL, cluster::progress, () -> phase(cluster, "Pending") == 1);
-            Waiting.during("the others run", STANDING, cluster::progress, () -> phase(cluster, "Running") == 2);
+            Waiting.until("a data node Pending", TIMEOUT, cluster::progress, () -> phase(cluster, "Pending") == 1);
+            Waiting.during("the others run", STABLE_PERIOD, cluster::progress, () -> phase(cluster, "Running") == 2);
 
-            carryOut(cluster, SMALL, A_FEW_NODES);
+            applyAndWait(cluster, SMALL, A_FEW_NODES);
 
             monitor.finishAndVerify(figures, "impossible-selector")
                     .neverRed()
                     .neverRestarted(pod -> pod.contains("-master-"));
-            assertThat(monitor.seen().restarts(pod -> true)).as("pods replaced").isLessThanOrEqualTo(2);
+            assertThat(monitor.history().restarts(pod -> true))
+                    .as("pods replaced")
+                    .isLessThanOrEqualTo(2);
         }
     }
 
     private static void pending(Cluster cluster, String node) {
         cluster.awaitPlan(
-                node + " seen as not scheduled", TRIAL, p -> p.node().equals(node) && "Scheduling".equals(p.state()));
+                node + " reported as not scheduled",
+                TIMEOUT,
+                p -> p.node().equals(node) && "Scheduling".equals(p.state()));
         assertThat(phase(cluster, "Pending")).isEqualTo(cluster.pods().size());
     }
 
@@ -113,7 +119,7 @@ class B04BrokenSpecTest {
                 .count();
     }
 
-    /** The pods whose Elasticsearch has ended more than once. */
+    /** The pods whose containers have restarted more than once. */
     private static List<Pod> crashing(Cluster cluster) {
         return cluster.pods().stream().filter(p -> Pods.restarts(p) > 1).toList();
     }

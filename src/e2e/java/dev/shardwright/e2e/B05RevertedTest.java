@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A user who changes their mind in the middle of an operation. */
+/** A user reverts the spec in the middle of an operation. */
 @EndToEnd
 @DisplayName("B5 spec reverted in the middle")
 @Tag("full")
@@ -43,7 +43,7 @@ class B05RevertedTest {
     static void runningCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         cluster = namespaces.open("b5").apply(Operation.START).awaitGreen();
-        Leftovers.ofAnAdministrator(cluster);
+        Leftovers.addForeignExclusions(cluster);
         before = Leftovers.of(cluster);
     }
 
@@ -70,15 +70,15 @@ class B05RevertedTest {
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated(index))) {
             cluster.namespace().apply(operation.wanted());
             Waiting.until(operation + ", half done", BEGINNING, cluster::progress, () -> operation
-                    .middle()
+                    .inProgress()
                     .test(cluster, incarnations));
-            Console.say("  reverted when: " + cluster.progress());
+            Console.print("  reverted when: " + cluster.progress());
 
-            carryOut(cluster, Operation.START, EVERY_NODE);
+            applyAndWait(cluster, Operation.START, EVERY_NODE);
 
             assertThat(podNames(cluster)).isEqualTo(nodes);
             assertThat(revisionsOfPods()).isEqualTo(revisionsWanted());
-            before.awaitAgain(cluster);
+            before.awaitUnchanged(cluster);
             monitor.finishAndVerify(figures, "reverted-" + operation.name().replace(' ', '-'));
         }
         cluster.elastic().send("DELETE", "/" + index, null);

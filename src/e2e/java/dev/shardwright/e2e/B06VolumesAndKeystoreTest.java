@@ -2,7 +2,7 @@ package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,24 +37,24 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a node has beside its configuration: a volume and a keystore. */
+/** Changes to the volumes and keystores of nodes. */
 @EndToEnd
 @DisplayName("B6 volumes and secure settings")
 @Tag("full")
 class B06VolumesAndKeystoreTest {
     private static final ClusterManifest SMALL = ClusterManifest.load("small");
-    /** Three masters: while one restarts, the others are not without. */
+    /** Three masters, so that the cluster keeps a quorum while one restarts. */
     private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
 
     private static final String TOOL = "/usr/share/elasticsearch/bin/elasticsearch-keystore";
     private static final String KEYSTORE = "/usr/share/elasticsearch/config/elasticsearch.keystore";
     private static final String KEYS = "keys";
-    /** Nodes take these two up without a restart. */
+    /** Nodes reload these two settings without a restart. */
     private static final String FIRST = "cluster.remote.archive.credentials";
 
     private static final String SECOND = "cluster.remote.branch.credentials";
-    /** Read when a node starts, and only then. */
-    private static final String AT_START = "bootstrap.password";
+    /** Nodes read this setting only at startup. */
+    private static final String AT_START = "xpack.security.remote_cluster_client.ssl.secure_key_passphrase";
 
     @BeforeEach
     void ready(Operator operator) {
@@ -66,7 +66,7 @@ class B06VolumesAndKeystoreTest {
     void volumesGrow(TestNamespaces namespaces, Figures figures) {
         Cluster cluster = namespaces
                 .open("b6-volumes")
-                .requireGrowingVolumes()
+                .requireVolumeExpansion()
                 .apply(SMALL)
                 .awaitGreen();
         ClusterManifest larger =
@@ -80,14 +80,14 @@ class B06VolumesAndKeystoreTest {
 
             monitor.finishAndVerify(figures, "volumes-grown").neverRed().neverRestarted(pod -> true);
         }
-        carryOut(cluster, replicas(larger, "data", 3), A_FEW_NODES);
+        applyAndWait(cluster, replicas(larger, "data", 3), A_FEW_NODES);
         assertThat(sizes(cluster))
-                .as("also the claim of the node that came later")
+                .as("sizes of all claims, including that of the added node")
                 .isEqualTo(Set.of("2Gi of 2Gi"));
 
-        // The StatefulSets are whole: a pod that goes comes back with its data.
+        // The StatefulSets still work: a deleted pod is created again with its data.
         cluster.deletePod("small-data-1");
-        Waiting.until("the loss seen", A_FEW_NODES, cluster::progress, () -> !cluster.isGreen());
+        Waiting.until("the status to report the lost pod", A_FEW_NODES, cluster::progress, () -> !cluster.isGreen());
         cluster.awaitSettled(A_FEW_NODES);
     }
 
@@ -101,7 +101,7 @@ class B06VolumesAndKeystoreTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             keys(namespace, Map.of(FIRST, "b25l"));
-            carryOut(cluster, keyed, EVERY_NODE);
+            applyAndWait(cluster, keyed, EVERY_NODE);
             awaitKeystores(cluster, Map.of(FIRST, "b25l"));
 
             keys(namespace, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
@@ -110,7 +110,7 @@ class B06VolumesAndKeystoreTest {
             keys(namespace, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
             awaitKeystores(cluster, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
 
-            carryOut(cluster, MIXED, EVERY_NODE);
+            applyAndWait(cluster, MIXED, EVERY_NODE);
             awaitKeystores(cluster, Map.of());
             monitor.finishAndVerify(figures, "secure-settings").neverDown(1, Changes.podNames(cluster));
         }
@@ -118,8 +118,7 @@ class B06VolumesAndKeystoreTest {
 
     @Test
     @Tag("full")
-    @DisplayName(
-            "B6 secure settings that running nodes take up: every keystore and every node has them, no pod restarts")
+    @DisplayName("B6 reloadable secure settings: every keystore and every node has them, no pod restarts")
     void reloaded(TestNamespaces namespaces, Operator operator, Figures figures) {
         TestNamespace namespace = namespaces.open("b6-reload");
         keys(namespace, Map.of(FIRST, "b25l"));
@@ -131,7 +130,7 @@ class B06VolumesAndKeystoreTest {
                 awaitKeystores(cluster, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
                 keys(namespace, Map.of(SECOND, "dHdv"));
                 awaitKeystores(cluster, Map.of(SECOND, "dHdv"));
-                awaitMarks(cluster);
+                awaitReloadAnnotations(cluster);
                 monitor.finishAndVerify(figures, "secure-settings-reloaded")
                         .neverRed()
                         .neverRestarted(pod -> true);
@@ -139,9 +138,9 @@ class B06VolumesAndKeystoreTest {
         });
     }
 
-    /** The operator marks a pod only when its node has confirmed that it read the keystore. */
-    private static void awaitMarks(Cluster cluster) {
-        Waiting.until("every pod marked alike", A_FEW_NODES, cluster::progress, () -> {
+    /** The operator annotates a pod only after its node has confirmed that it reloaded the keystore. */
+    private static void awaitReloadAnnotations(Cluster cluster) {
+        Waiting.until("the same annotation on every pod", A_FEW_NODES, cluster::progress, () -> {
             Set<Optional<String>> marks = cluster.pods().stream()
                     .map(p ->
                             Optional.ofNullable(p.getMetadata().getAnnotations().get(Labels.LOADED_CHANGE)))
@@ -159,12 +158,12 @@ class B06VolumesAndKeystoreTest {
                 .withNewMetadata()
                 .withName(KEYS)
                 .endMetadata()
-                // Not stringData: what is left out of that stays in the Secret.
+                // Not stringData: a key that is omitted from stringData would stay in the Secret.
                 .withData(encoded)
                 .build());
     }
 
-    /** Every pod has exactly these entries with these values, and the cluster has come to rest. */
+    /** Waits until the cluster is settled and the keystore of every pod has exactly these entries. */
     private static void awaitKeystores(Cluster cluster, Map<String, String> wanted) {
         Waiting.until(
                 "keystores with " + wanted.keySet(),

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** New authorities for a cluster whose nodes are restarting one after the other. */
+/** Rotates the certificate authorities during a rolling restart. */
 @EndToEnd
 @DisplayName("B7 authorities rotated during a rolling restart")
 @Tag("full")
 class B07CertificatesTest {
     private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
     private static final Duration BEGINNING = Duration.ofMinutes(3);
-    /** An election, and looks that take longer while a node starts on two cores. */
+    /** The time for an election, plus slow polls while a node starts on two cores. */
     private static final Duration LONGEST_ELECTION = Duration.ofSeconds(20);
 
     @Test
@@ -64,10 +64,10 @@ class B07CertificatesTest {
                     .neverRed()
                     .neverFewerMembers(2)
                     .neverDown(1, podNames(cluster));
-            assertThat(monitor.seen().longestWithoutMaster())
+            assertThat(monitor.history().longestWithoutMaster())
                     .as("without a master")
                     .isLessThanOrEqualTo(LONGEST_ELECTION);
-            assertThat(monitor.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
+            assertThat(monitor.history().restarts(pod -> true)).as("restarts").isEqualTo(3);
         }
     }
 

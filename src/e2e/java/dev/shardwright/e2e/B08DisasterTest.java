@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What holds a cluster up fails while it changes: the operator, pods, a node, the API server. */
+/** Failures during a change of the cluster: of the operator, pods, a Kubernetes node and the API server. */
 @EndToEnd
 @Isolated("stops Kubernetes nodes and the API server")
 @DisplayName("B8 disasters")
@@ -50,7 +50,7 @@ class B08DisasterTest {
 
     @BeforeEach
     void ready(Operator operator) {
-        Console.say("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
+        Console.print("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
         operator.awaitReady();
     }
 
@@ -62,9 +62,9 @@ class B08DisasterTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             try (Repeatedly kills = killing(operator)) {
-                carryOut(cluster, replicas(MIXED, "node", 4), LONG);
-                carryOut(cluster, MIXED, LONG);
-                carryOut(cluster, MIXED.put("/update", "{restartTrigger: first}"), LONG);
+                applyAndWait(cluster, replicas(MIXED, "node", 4), LONG);
+                applyAndWait(cluster, MIXED, LONG);
+                applyAndWait(cluster, MIXED.put("/update", "{restartTrigger: first}"), LONG);
                 figures.record("operator-killed-times", kills.times());
                 assertThat(kills.times()).as("kills").isGreaterThan(3);
             }
@@ -72,7 +72,7 @@ class B08DisasterTest {
             assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());
             assertThat(Leftovers.of(cluster).exclusions()).isEqualTo(before.exclusions());
             monitor.finishAndVerify(figures, "operator-killed").neverRed().neverDown(1, podNames(cluster));
-            assertThat(monitor.seen().restarts(pod -> !pod.endsWith("-3")))
+            assertThat(monitor.history().restarts(pod -> !pod.endsWith("-3")))
                     .as("restarts")
                     .isEqualTo(3);
         }
@@ -80,7 +80,8 @@ class B08DisasterTest {
 
     @Test
     @Tag("full")
-    @DisplayName("B8 operator SIGKILLed every 20 s while an upgrade, a renamed pool and fewer masters are carried out")
+    @DisplayName("B8 operator SIGKILLed every 20 s while a cluster is upgraded, a pool is renamed and masters are"
+            + " removed")
     void operatorKilledWhileAllIsChanged(TestNamespaces namespaces, Operator operator, Figures figures) {
         Cluster cluster =
                 namespaces.open("b8-all").apply(FIVE.put("/version", "8.19.21")).awaitGreen();
@@ -88,10 +89,10 @@ class B08DisasterTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             try (Repeatedly kills = killing(operator)) {
-                carryOut(cluster, FIVE, LONG);
-                carryOut(cluster, Changes.renamed(FIVE, "data", "store"), LONG);
-                carryOut(cluster, Changes.renamed(replicas(FIVE, "master", 1), "data", "store"), LONG);
-                carryOut(cluster, Changes.renamed(FIVE, "data", "store"), LONG);
+                applyAndWait(cluster, FIVE, LONG);
+                applyAndWait(cluster, Changes.renamed(FIVE, "data", "store"), LONG);
+                applyAndWait(cluster, Changes.renamed(replicas(FIVE, "master", 1), "data", "store"), LONG);
+                applyAndWait(cluster, Changes.renamed(FIVE, "data", "store"), LONG);
                 figures.record("operator-killed-all-times", kills.times());
                 assertThat(kills.times()).as("kills").isGreaterThan(10);
             }
@@ -108,9 +109,9 @@ class B08DisasterTest {
     void nodeLost(TestNamespaces namespaces, Operator operator, LocalKubernetes local, Hosts hosts, Figures figures) {
         local.require();
         Cluster cluster = namespaces.open("b8-node").apply(MIXED).awaitGreen();
-        String operators = operator.pods().getFirst().getSpec().getNodeName();
+        String operatorNode = operator.pods().getFirst().getSpec().getNodeName();
         Pod victim = cluster.pods().stream()
-                .filter(p -> !p.getSpec().getNodeName().equals(operators))
+                .filter(p -> !p.getSpec().getNodeName().equals(operatorNode))
                 .findFirst()
                 .orElseThrow();
         String lost = victim.getSpec().getNodeName();
@@ -122,10 +123,16 @@ class B08DisasterTest {
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             local.stop(lost);
             try {
-                Waiting.until("the loss seen", Duration.ofMinutes(2), cluster::progress, () -> !cluster.isGreen());
-                Waiting.during("the others go on", Duration.ofSeconds(60), cluster::progress, () -> cluster.elastic()
-                        .nodes()
-                        .containsAll(staying));
+                Waiting.until(
+                        "the status to report the lost pods",
+                        Duration.ofMinutes(2),
+                        cluster::progress,
+                        () -> !cluster.isGreen());
+                Waiting.during(
+                        "the other nodes stay in the cluster",
+                        Duration.ofSeconds(60),
+                        cluster::progress,
+                        () -> cluster.elastic().nodes().containsAll(staying));
             } finally {
                 local.start(lost);
                 hosts.forget(lost);
@@ -177,7 +184,7 @@ class B08DisasterTest {
             cluster.awaitSettled(EVERY_NODE);
 
             monitor.finishAndVerify(figures, "api-server-restarted").neverRed().neverDown(1, podNames(cluster));
-            assertThat(monitor.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
+            assertThat(monitor.history().restarts(pod -> true)).as("restarts").isEqualTo(3);
         }
     }
 
@@ -185,13 +192,13 @@ class B08DisasterTest {
         return Repeatedly.every("SIGKILL to the operator", BETWEEN_KILLS, operator::kill);
     }
 
-    /** Deletes a pod that runs, at a random moment of the coming half minute. */
+    /** Waits for a random time of up to 30 seconds, then deletes a random pod. */
     private void deleteAny(Cluster cluster) {
         Waiting.within(Duration.ofMillis(random.nextInt(30_000)), () -> false);
         var pods = cluster.pods();
         if (!pods.isEmpty()) {
             Pod victim = pods.get(random.nextInt(pods.size()));
-            Console.say("  deletes " + Pods.name(victim) + ": " + cluster.progress());
+            Console.print("  deletes " + Pods.name(victim) + ": " + cluster.progress());
             cluster.deletePod(Pods.name(victim));
         }
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** One Elasticsearch that accepts connections and never answers is nobody else's trouble. */
+/** An Elasticsearch cluster that accepts connections but never responds does not slow down other clusters. */
 @EndToEnd
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
@@ -42,19 +42,19 @@ class B09HangingTest {
     private static final String ANNOTATION = "e2e.shardwright.dev/round";
     private static final int OTHERS = 10;
     private static final int ROUNDS = 15;
-    private static final double MOST_TIMES_SLOWER = 1.5;
+    private static final double MAX_TIME_RATIO = 1.5;
     private static final Duration SOON = Duration.ofMinutes(2);
 
     @Test
-    @DisplayName(
-            "B9 one Elasticsearch that accepts and never answers: ten other clusters reconciled as fast as without")
+    @DisplayName("B9 one cluster accepts connections but never responds: ten other clusters are reconciled as fast as"
+            + " before")
     void tenWithoutPods(TestNamespaces namespaces, Operator operator, Hosts hosts, Figures figures) {
         measure(namespaces, operator, hosts, figures, SINGLE.putInPool("node", "podTemplate", NOWHERE), "");
     }
 
     @Test
     @Tag("full")
-    @DisplayName("B9 the same with ten other clusters that run: reconciled as fast as without")
+    @DisplayName("B9 one cluster hangs: ten other running clusters are reconciled as fast as before")
     void tenThatRun(TestNamespaces namespaces, Operator operator, Hosts hosts, Figures figures) {
         measure(namespaces, operator, hosts, figures, SINGLE, "-running");
     }
@@ -88,12 +88,12 @@ class B09HangingTest {
         hosts.signal(pod, Names.CONTAINER, "STOP");
         List<Double> with;
         try {
-            Waiting.until("the hang seen", SOON, hanging::progress, () -> hanging.condition("Ready")
+            Waiting.until("the status to report the hang", SOON, hanging::progress, () -> hanging.condition("Ready")
                     .filter(c -> "Unknown".equals(c.getStatus()))
                     .isPresent());
             with = rounds(namespace, others, "with");
             assertThat(hanging.condition("Ready").orElseThrow().getStatus())
-                    .as("it has hung all along")
+                    .as("the cluster still hangs")
                     .isEqualTo("Unknown");
         } finally {
             hosts.signal(pod, Names.CONTAINER, "CONT");
@@ -105,8 +105,8 @@ class B09HangingTest {
         figures.record("hanging-milliseconds-with" + suffix, Figures.median(with));
         figures.record("hanging-ratio" + suffix, ratio);
         assertThat(ratio)
-                .as("time to reconcile ten clusters, with one that hangs against without")
-                .isLessThanOrEqualTo(MOST_TIMES_SLOWER);
+                .as("time to reconcile ten clusters, with a hanging cluster relative to without one")
+                .isLessThanOrEqualTo(MAX_TIME_RATIO);
     }
 
     private static List<Double> rounds(TestNamespace namespace, List<ClusterManifest> clusters, String name) {
@@ -117,7 +117,7 @@ class B09HangingTest {
         return times;
     }
 
-    /** Edits every cluster at once; how many milliseconds each took until the Service had the new annotation. */
+    /** Edits all clusters. Returns for each one the milliseconds until its Service had the new annotation. */
     private static List<Double> round(TestNamespace namespace, List<ClusterManifest> clusters, String value) {
         Map<String, Long> applied = new ConcurrentHashMap<>();
         Map<String, Double> took = new ConcurrentHashMap<>();
@@ -134,7 +134,7 @@ class B09HangingTest {
 
             @Override
             public void onClose(WatcherException cause) {
-                // The latch tells when it came too early.
+                // If the watch closes too early, the wait for the latch fails.
             }
         };
         Watch watch =

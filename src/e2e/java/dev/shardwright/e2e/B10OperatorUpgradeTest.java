@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A newer operator takes over, whose pods would look different. */
+/** Upgrades the operator to a version that generates different pods. */
 @EndToEnd
 @Isolated("replaces the operator")
 @DisplayName("B10 operator upgraded")
@@ -38,7 +38,7 @@ class B10OperatorUpgradeTest {
     private static final String NEW_LINE = "# a line that the newer operator has";
     private static final String NEW_IMAGE = "ghcr.io/shardwright/shardwright:newer";
     private static final String[] SCRIPTS = {"prepare.sh", "ready.sh"};
-    private static final Duration STANDING = Duration.ofSeconds(45);
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(45);
 
     @Test
     @DisplayName("B10 operator replaced by a newer build with changed scripts: 0 pod restarts")
@@ -55,16 +55,20 @@ class B10OperatorUpgradeTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             operator.use(NEW_IMAGE);
-            // It is at work, and its scripts are the new ones: a cluster that begins now gets them.
+            // Check that the new operator runs: a new cluster gets the new scripts.
             namespace.apply(ClusterManifest.load("single"));
-            Waiting.until("a new cluster with the new scripts", STANDING, () -> "", () -> scripts(namespace, "single"));
+            Waiting.until(
+                    "a new cluster with the new scripts",
+                    STABLE_PERIOD,
+                    () -> "",
+                    () -> hasNewScripts(namespace, "single"));
             Waiting.during(
                     "nothing of the old cluster changes",
-                    STANDING,
+                    STABLE_PERIOD,
                     cluster::progress,
                     () -> cluster.isSettled() && generations(cluster).equals(generations));
 
-            assertThat(scripts(namespace, "small"))
+            assertThat(hasNewScripts(namespace, "small"))
                     .as("the old cluster has new scripts")
                     .isFalse();
             monitor.finishAndVerify(figures, "operator-upgraded")
@@ -96,8 +100,8 @@ class B10OperatorUpgradeTest {
         return jar;
     }
 
-    /** Whether what the pods of a cluster are made from has the new line. */
-    private static boolean scripts(TestNamespace namespace, String cluster) {
+    /** Whether a pod template of the cluster contains the new line. */
+    private static boolean hasNewScripts(TestNamespace namespace, String cluster) {
         return namespace.client().apps().statefulSets().inNamespace(namespace.name()).list().getItems().stream()
                 .filter(s -> s.getMetadata().getName().startsWith(cluster + "-"))
                 .map(s -> s.getSpec().getTemplate().getMetadata().getAnnotations())

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** A red index holds an upgrade back, until somebody says that it need not. */
+/** A red index blocks an upgrade until the user overrides the rule. */
 @EndToEnd
 @Order(EndToEnd.LONG)
 @DisplayName("B11 upgrade blocked by a red index")
@@ -30,10 +30,11 @@ class B11BlockedUpgradeTest {
     private static final String RULE = "ClusterNotHealthy";
     private static final String INDEX = "homeless";
     private static final Duration SOON = Duration.ofMinutes(1);
-    private static final Duration STANDING = Duration.ofSeconds(30);
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(30);
 
     @Test
-    @DisplayName("B11 upgrade blocked by a red index: says which rule and which index; the override proceeds")
+    @DisplayName("B11 upgrade blocked by a red index: the plan names the rule and the index; with the override, the"
+            + " upgrade continues")
     void blockedThenOverridden(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
         Cluster cluster =
@@ -42,7 +43,7 @@ class B11BlockedUpgradeTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             makeRed(cluster.elastic());
-            Waiting.until("red seen", SOON, cluster::progress, () -> cluster.status()
+            Waiting.until("red health in the status", SOON, cluster::progress, () -> cluster.status()
                     .filter(s -> "red".equals(s.health()))
                     .isPresent());
 
@@ -50,7 +51,7 @@ class B11BlockedUpgradeTest {
             NodePlanStatus blocked = cluster.awaitPlan("blocked by " + RULE, SOON, p -> RULE.equals(p.blockedBy()));
             assertThat(blocked.intent()).isEqualTo(NodePlanStatus.Intent.Restart);
             assertThat(blocked.message()).contains(INDEX);
-            Waiting.during("no pod is touched", STANDING, cluster::progress, () -> cluster.incarnations()
+            Waiting.during("no pod restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()
                     .equals(before));
 
             cluster.namespace().apply(NEW.put("/update", "{ignoreRules: [%s]}".formatted(RULE)));
@@ -65,11 +66,11 @@ class B11BlockedUpgradeTest {
             cluster.awaitSettled(EVERY_NODE);
             assertThat(cluster.is("Overridden")).isFalse();
             monitor.finishAndVerify(figures, "override").neverDown(1, Changes.podNames(cluster));
-            assertThat(monitor.seen().restarts(pod -> true)).as("restarts").isEqualTo(3);
+            assertThat(monitor.history().restarts(pod -> true)).as("restarts").isEqualTo(3);
         }
     }
 
-    /** An index that may live on no node. */
+    /** Creates an index whose shard cannot be allocated to any node. */
     private static void makeRed(Elastic elastic) {
         elastic.send("PUT", "/" + INDEX + "?wait_for_active_shards=0", """
                 {"settings": {"number_of_shards": 1, "number_of_replicas": 0,

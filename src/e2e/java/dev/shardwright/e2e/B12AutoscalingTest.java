@@ -27,7 +27,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A pool that chooses its size by what Elasticsearch says of disks and shards. */
+/** A pool that scales by the disk usage and shard count that Elasticsearch reports. */
 @EndToEnd
 @DisplayName("B12 autoscaling")
 @Tag("full")
@@ -43,7 +43,7 @@ class B12AutoscalingTest {
     @Test
     @DisplayName("B12 more shards than one node should hold: 1 -> 2 nodes, fewer again: 2 -> 1, no document lost")
     void nodes(TestNamespaces namespaces, Figures figures) {
-        // Twenty shards of a node are enough; the disks of a host that all nodes share say nothing.
+        // Scale by shard count. Disk usage is not meaningful here, because all nodes share the disk of the host.
         ClusterManifest scaling = ONE.putInPool(
                 "data",
                 "autoscaling",
@@ -62,7 +62,7 @@ class B12AutoscalingTest {
 
             ElasticCluster now = cluster.resource().get();
             assertThat(now.getMetadata().getGeneration())
-                    .as("the spec is the user's")
+                    .as("the operator does not change the spec")
                     .isEqualTo(1);
             monitor.finishAndVerify(figures, "autoscaling")
                     .neverRed()
@@ -71,7 +71,7 @@ class B12AutoscalingTest {
     }
 
     @Test
-    @DisplayName("B12 fuller disks than they should be: volumes grow to the bound, no pod restarts")
+    @DisplayName("B12 disk usage above the target: volumes grow to maxStorage, no pod restarts")
     void volumes(TestNamespaces namespaces, Figures figures) {
         ClusterManifest scaling = ONE.putInPool(
                 "data",
@@ -79,7 +79,7 @@ class B12AutoscalingTest {
                 "{minReplicas: 1, maxReplicas: 1, maxStorage: 2Gi, diskPercent: 30, scaleUpCooldown: 10s}");
         Cluster cluster = namespaces
                 .open("b12-volumes")
-                .requireGrowingVolumes()
+                .requireVolumeExpansion()
                 .apply(scaling)
                 .awaitGreen();
 
@@ -90,7 +90,7 @@ class B12AutoscalingTest {
                     "small-data-0",
                     Names.CONTAINER,
                     "dd if=/dev/zero of=/usr/share/elasticsearch/data/ballast bs=1M count=400 && sync");
-            Waiting.until("a volume of 2Gi", A_FEW_NODES, () -> told(cluster), () -> capacities(cluster)
+            Waiting.until("a volume of 2Gi", A_FEW_NODES, () -> progress(cluster), () -> capacities(cluster)
                     .contains("2Gi"));
             cluster.awaitSettled(A_FEW_NODES);
 
@@ -105,7 +105,7 @@ class B12AutoscalingTest {
         Waiting.until(
                 nodes + " data nodes",
                 A_FEW_NODES,
-                () -> told(cluster),
+                () -> progress(cluster),
                 () -> cluster.pods("data").size() == nodes
                         && entry(cluster).filter(e -> e.replicas() == nodes).isPresent()
                         && cluster.isSettled());
@@ -117,7 +117,7 @@ class B12AutoscalingTest {
         return cluster.status().stream().flatMap(s -> s.autoscaling().stream()).findFirst();
     }
 
-    private static String told(Cluster cluster) {
+    private static String progress(Cluster cluster) {
         return cluster.progress() + ", " + entry(cluster).map(Record::toString).orElse("no size yet");
     }
 

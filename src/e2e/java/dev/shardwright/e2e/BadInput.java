@@ -4,7 +4,7 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** One mistake: what the user changes, and the words that the message must have. */
+/** An invalid change of the manifest, and the words that the error message must contain. */
 record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<String> words) {
     private static final String POOL = "node";
 
@@ -17,7 +17,7 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
         return mistake;
     }
 
-    /** Mistakes that the schema knows: the API server refuses them. */
+    /** Mistakes that the API server rejects, based on the CRD schema. */
     static List<BadInput> refused() {
         return List.of(
                 of("no master pool", m -> m.putInPool(POOL, "roles", "[data, ingest]"), "nodePools", "role master"),
@@ -32,7 +32,7 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
                         "role master"),
                 of("zero replicas", m -> m.putInPool(POOL, "replicas", "0"), "replicas", "at least 1"),
                 of(
-                        "two pools of one name",
+                        "two pools with the same name",
                         m -> m.with(c -> c.pools().add(c.pool(POOL).deepCopy())),
                         "nodePools",
                         "uplicate",
@@ -40,7 +40,7 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
                 of("pool name too long", m -> m.putInPool(POOL, "name", "n".repeat(31)), "name", "30"),
                 of("unknown role", m -> m.putInPool(POOL, "roles", "[master, data, boss]"), "roles", "boss"),
                 of("unknown version", m -> m.put("/version", "6.8.0"), "version", "6.8.0", "7.17", "9"),
-                of("version of the future", m -> m.put("/version", "10.0.0"), "version", "10.0.0"),
+                of("future version", m -> m.put("/version", "10.0.0"), "version", "10.0.0"),
                 of("version that is a word", m -> m.put("/version", "latest"), "version"),
                 of(
                         "storage shrinks",
@@ -60,10 +60,10 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
                         m -> m.put("/http", "tls: {disabled: true}"),
                         "http.tls.disabled",
                         "hibernate: true"),
-                of("heap that is no quantity", m -> m.putInPool(POOL, "heap", "lots"), "heap", "quantity"));
+                of("heap that is not a quantity", m -> m.putInPool(POOL, "heap", "lots"), "heap", "quantity"));
     }
 
-    /** Mistakes that need more than the schema: refused at once or told in the condition Stalled, whichever can. */
+    /** Mistakes that the API server may accept. In that case, the condition Stalled must report them. */
     static List<BadInput> explained() {
         return List.of(
                 of("downgrade", m -> m.put("/version", "8.19.21"), "version", "9.5.3", "8.19.21"),

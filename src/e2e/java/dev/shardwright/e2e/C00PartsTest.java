@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The real parts that tests of snapshots stand on do by themselves what those tests take for granted. */
+/** Checks that S3, OpenSearch and the shared folder behave as the snapshot tests assume. */
 @EndToEnd
 @Tag("full")
 @DisplayName("C0 parts")
@@ -34,8 +34,9 @@ class C00PartsTest {
     private static final String REPOSITORY = "{\"type\":\"%s\",\"settings\":{%s}}";
 
     @Test
-    @DisplayName("C0 parts: OpenSearch keeps a snapshot in S3 and restores it; other keys are refused by name")
-    void outside(TestNamespaces namespaces) {
+    @DisplayName("C0 parts: OpenSearch stores a snapshot in S3 and restores it; S3 rejects wrong keys with specific"
+            + " error codes")
+    void external(TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("c0-outside");
         S3Server s3 = S3Server.deploy(namespace).bucket(BUCKET);
         Elastic api = OpenSearch.deploy(namespace, s3).api();
@@ -59,7 +60,7 @@ class C00PartsTest {
     }
 
     @Test
-    @DisplayName("C0 parts: all nodes of a managed cluster use S3 and a shared folder, and take up rotated keys")
+    @DisplayName("C0 parts: all nodes of a managed cluster use S3 and a shared folder, and reload rotated keys")
     void managed(TestNamespaces namespaces, Operator operator) {
         TestNamespace namespace = namespaces.open("c0-managed");
         S3Server s3 = S3Server.deploy(namespace).bucket(BUCKET);
@@ -91,7 +92,7 @@ class C00PartsTest {
         });
     }
 
-    /** What a wrong repository is told, and that a read-only one stays as it is. */
+    /** Checks the errors for misconfigured repositories, and that a read-only repository rejects snapshots. */
     private static void refusals(Elastic api, S3Server s3, String repository) {
         assertThat(api.refusal(
                         "PUT",
@@ -116,7 +117,7 @@ class C00PartsTest {
         api.send("DELETE", "/_snapshot/read", null);
     }
 
-    /** Two indices of a thousand documents together go into the repository, and come back from there. */
+    /** Takes a snapshot of two indices with 1,000 documents in total, deletes them, and restores them. */
     private static void snapshotAndRestore(Elastic api, String repository) {
         api.index("few", 400);
         api.index("more", 600);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A cluster that the operator does not run, and an S3 server. */
+/** Takes a snapshot of an external cluster to an S3 server. */
 @EndToEnd
 @Isolated("kills the operator")
 @DisplayName("C1 external cluster to S3")
@@ -31,12 +31,12 @@ class C01ExternalTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration LATER = Duration.ofMinutes(8);
     private static final List<String> INDICES = List.of("logs-1", "logs-2", "logs-3", "orders", "people");
-    private static final int EACH = 40_000;
+    private static final int DOCUMENTS_PER_INDEX = 40_000;
 
     @Test
     @DisplayName("C1 external cluster to S3: 200,000 documents in 5 indices, the operator killed at 10 random moments:"
             + " one snapshot, every document counted")
-    void onceWhateverIsKilled(TestNamespaces namespaces, Operator operator, Figures figures)
+    void takesOneSnapshotWhileOperatorIsKilled(TestNamespaces namespaces, Operator operator, Figures figures)
             throws InterruptedException {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("c1");
@@ -45,7 +45,7 @@ class C01ExternalTest {
         Elastic api = source.api();
         INDICES.forEach(index -> {
             api.send("PUT", "/" + index, "{\"settings\":{\"number_of_shards\":3,\"number_of_replicas\":0}}");
-            api.index(index, EACH);
+            api.index(index, DOCUMENTS_PER_INDEX);
         });
         Resources resources = new Resources(namespace);
 
@@ -76,7 +76,7 @@ class C01ExternalTest {
         resources.await(Snapshot.class, "first", "Succeeded", "True", "Completed", LATER);
 
         SnapshotStatus status = status(resources);
-        assertThat(status.documents()).isEqualTo((long) INDICES.size() * EACH);
+        assertThat(status.documents()).isEqualTo((long) INDICES.size() * DOCUMENTS_PER_INDEX);
         assertThat(status.indices()).isEqualTo(INDICES.size());
         assertThat(status.percent()).isEqualTo(100);
         assertThat(percents).as("progress between 0 and 100").hasSizeGreaterThan(2);
@@ -90,7 +90,7 @@ class C01ExternalTest {
                         .require()
                         .getData()
                         .get("counts.json"))
-                .contains("\"lowest\":" + EACH + ",\"highest\":" + EACH);
+                .contains("\"lowest\":" + DOCUMENTS_PER_INDEX + ",\"highest\":" + DOCUMENTS_PER_INDEX);
         figures.record("external-snapshot-percents-seen", percents.size());
 
         resources.delete(Snapshot.class, "first", Duration.ofSeconds(30));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A cluster of the operator's own, and a folder that its nodes share. */
+/** Snapshots and restores of a managed cluster, with a folder that its nodes share. */
 @EndToEnd
 @Isolated("stops the operator")
 @DisplayName("C2 managed cluster, shared folder")
@@ -33,7 +33,7 @@ class C02ManagedTest {
 
     @Test
     @DisplayName("C2 managed cluster, shared folder: snapshot, indices deleted, restored and verified; renamed;"
-            + " a document too few is a mismatch with both numbers")
+            + " a missing document is reported with both counts")
     void restoredAndVerified(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("c2");
@@ -92,14 +92,14 @@ class C02ManagedTest {
         resources.delete(SnapshotRepository.class, "backups", QUICKLY);
     }
 
-    /** While the operator is away, a document goes from an index that was just restored. */
+    /** Deletes a document from a restored index while the operator is stopped. */
     private static void tampered(Resources resources, Operator operator, Elastic api) {
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: mixed}
                 fs: {location: %s/c2}
                 settings: {max_restore_bytes_per_sec: 20kb}
                 """.formatted(SharedFolder.PATH));
-        Waiting.until("the repository slow", SOON, () -> "", () -> api.get("/_snapshot/backups")
+        Waiting.until("the throttled repository", SOON, () -> "", () -> api.get("/_snapshot/backups")
                 .toString()
                 .contains("20kb"));
         resources.apply("Restore", "tampered", """

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** From one cluster to another, with the application. */
+/** Migrates indices from one cluster to another, and switches the application to the new cluster. */
 @EndToEnd
 @Order(EndToEnd.LONG)
 @DisplayName("C3 migration")
@@ -42,18 +42,18 @@ class C03MigrationTest {
     @Test
     @Tag("full")
     @DisplayName("C3 migration: external to external over S3, renamed, cut over by an alias, and rolled back")
-    void outside(TestNamespaces namespaces, Operator operator) {
+    void betweenExternalClusters(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        TestNamespace here = namespaces.open("c3-source");
-        TestNamespace there = namespaces.open("c3-target");
-        S3Server s3 = S3Server.deploy(here).bucket("moves");
-        OpenSearch source = OpenSearch.deploy(here, s3);
-        OpenSearch target = OpenSearch.deploy(there, s3);
+        TestNamespace sourceNamespace = namespaces.open("c3-source");
+        TestNamespace targetNamespace = namespaces.open("c3-target");
+        S3Server s3 = S3Server.deploy(sourceNamespace).bucket("moves");
+        OpenSearch source = OpenSearch.deploy(sourceNamespace, s3);
+        OpenSearch target = OpenSearch.deploy(targetNamespace, s3);
         Elastic from = source.api();
         Elastic to = target.api();
-        settle(from, "orders", 5_000);
-        settle(from, "people", 3_000);
-        Resources resources = new Resources(here);
+        createIndex(from, "orders", 5_000);
+        createIndex(from, "people", 3_000);
+        Resources resources = new Resources(sourceNamespace);
         String spec = """
                 source: {external: {url: "%s", flavor: OpenSearch}}
                 target: {external: {url: "%s", flavor: OpenSearch}}
@@ -76,7 +76,7 @@ class C03MigrationTest {
         resources.apply("Migration", "move", spec.formatted(source.url(), target.url(), "Proceed"));
         resources.await(Migration.class, "move", "Succeeded", "True", "Switched", SOON);
         assertThat(status(resources, "move").documents()).isEqualTo(8_001);
-        assertThat(to.count("orders")).as("by the alias").isEqualTo(5_001);
+        assertThat(to.count("orders")).as("documents counted through the alias").isEqualTo(5_001);
         assertThat(settings(to, "moved-orders")).isEqualTo("0 7s");
         assertThat(from.refusal("PUT", "/orders/_doc/later", "{}")).contains("cluster_block_exception");
         to.send("PUT", "/orders/_doc/new", "{}");
@@ -98,7 +98,7 @@ class C03MigrationTest {
     @DisplayName(
             "C3 migration: Elasticsearch 7.17 to 8.19 over a shared folder with a live writer, switched by a Service:"
                     + " no acknowledged document is missing")
-    void upwards(TestNamespaces namespaces, Operator operator, Figures figures) {
+    void toNewerVersion(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("c3");
         SharedFolder folder = SharedFolder.in(namespace);
@@ -110,8 +110,8 @@ class C03MigrationTest {
         Cluster after = namespace.apply(next);
         Elastic from = before.awaitGreen().elastic();
         Elastic to = after.awaitGreen().elastic();
-        settle(from, "orders", 20_000);
-        settle(from, "people", 2_000);
+        createIndex(from, "orders", 20_000);
+        createIndex(from, "people", 2_000);
         namespace.apply(login(namespace, "old"));
         Resources resources = new Resources(namespace);
         String spec = """
@@ -127,17 +127,19 @@ class C03MigrationTest {
 
         resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Wait"));
         Waiting.until(
-                "the application's name", SOON, () -> resources.state(Migration.class, "up", ""), () -> leads(namespace)
-                        .startsWith("old-http"));
+                "the application's Service",
+                SOON,
+                () -> resources.state(Migration.class, "up", ""),
+                () -> serviceTarget(namespace).startsWith("old-http"));
         try (MovingWriter writer =
-                new MovingWriter(() -> leads(namespace).startsWith("old") ? before : after, "orders")) {
+                new MovingWriter(() -> serviceTarget(namespace).startsWith("old") ? before : after, "orders")) {
             resources.await(Migration.class, "up", "Copied", "True", "Verified", SOON);
             int copied = writer.acknowledged();
             assertThat(copied).as("written while it was copied").isPositive();
             operator.killAndAwaitNext();
             resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Proceed"));
             resources.await(Migration.class, "up", "Succeeded", "True", "Switched", SOON);
-            assertThat(leads(namespace)).isEqualTo("new-http." + namespace.name() + ".svc.cluster.local");
+            assertThat(serviceTarget(namespace)).isEqualTo("new-http." + namespace.name() + ".svc.cluster.local");
             MigrationStatus end = status(resources, "up");
             assertThat(end.catchUp().round()).as("rounds before the block").isPositive();
             long blocked = Duration.between(Instant.parse(end.blockedAt()), Instant.parse(end.switchedAt()))
@@ -155,21 +157,21 @@ class C03MigrationTest {
             assertThat(settings(to, "orders")).isEqualTo("0 7s");
             assertThat(to.get("/_snapshot/up").at("/up/settings/readonly").asText())
                     .isEqualTo("true");
-            Console.say("  %d documents were written by the live writer, %d of them until the switch"
+            Console.print("  %d documents were written by the live writer, %d of them until the switch"
                     .formatted(writer.acknowledged(), switched));
             figures.record("migration-live-documents", writer.acknowledged());
         }
         resources.delete(Migration.class, "up", QUICKLY);
-        assertThat(leads(namespace)).as("the Service stays").startsWith("new-http");
+        assertThat(serviceTarget(namespace)).as("the Service stays").startsWith("new-http");
     }
 
-    private static void settle(Elastic api, String index, int documents) {
+    private static void createIndex(Elastic api, String index, int documents) {
         api.send("PUT", "/" + index, "{\"settings\":{\"number_of_replicas\":0,\"refresh_interval\":\"7s\"}}");
         api.index(index, documents);
     }
 
-    /** Where the application's name leads to. */
-    private static String leads(TestNamespace namespace) {
+    /** The external name that the application's Service points to. */
+    private static String serviceTarget(TestNamespace namespace) {
         return namespace
                 .client()
                 .services()
@@ -180,7 +182,7 @@ class C03MigrationTest {
                 .getExternalName();
     }
 
-    /** What the owner of a cluster gives away: a password, the only address that it is for, and who vouches for that. */
+    /** A Secret for access to the cluster: the credentials, the only URL that they are valid for, and the CA. */
     private static Secret login(TestNamespace namespace, String cluster) {
         Secret secret = secret(namespace, Names.elasticUser(cluster));
         Secret certificates = secret(namespace, Names.httpCertificates(cluster));

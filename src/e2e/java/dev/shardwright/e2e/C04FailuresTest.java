@@ -28,17 +28,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** What goes wrong is told exactly, recovers or ends, and leaves the cluster as it was. */
+/** Each failure is reported precisely, ends or recovers, and leaves the cluster unchanged. */
 @EndToEnd
 @Order(EndToEnd.LONGEST)
 @DisplayName("C4 failures")
 class C04FailuresTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration LATER = Duration.ofMinutes(6);
-    private static final Duration PROMISED = Duration.ofSeconds(30);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
     private static final int DOCUMENTS = 40_000;
-    /** Percent. */
-    private static final int SOME = 5;
+    private static final int MIN_PERCENT = 5;
 
     private static Offsite offsite;
     private static Elastic api;
@@ -56,7 +55,7 @@ class C04FailuresTest {
         offsite.repository("sound", "backups", "sound", "");
         offsite.awaitVerified("sound");
         resources.apply("Snapshot", "whole", "repositoryRef: {name: sound}\n");
-        ended(Snapshot.class, "whole", "True", "Completed");
+        awaitResult(Snapshot.class, "whole", "True", "Completed");
     }
 
     @BeforeEach
@@ -70,55 +69,54 @@ class C04FailuresTest {
     }
 
     @Test
-    @DisplayName("C4 failures: a bucket that is not there is told by its code; Ready as soon as it is")
+    @DisplayName("C4 failures: a missing bucket is reported with its error code; Ready when the bucket exists")
     void wrongBucket() {
         offsite.repository("wrong", "no-such-bucket", "c4", "");
-        assertThat(notReady("wrong", "BucketMissing"))
+        assertThat(awaitNotReady("wrong", "BucketMissing"))
                 .isEqualTo("NoSuchBucket: no_such_bucket_exception: The specified bucket does not exist (Service:"
                         + " S3, Status Code: 404). To fix: create it, or correct s3.bucket, gcs.bucket or"
                         + " azure.container");
 
         offsite.s3().bucket("no-such-bucket");
         offsite.awaitVerified("wrong");
-        resources.delete(SnapshotRepository.class, "wrong", PROMISED);
+        resources.delete(SnapshotRepository.class, "wrong", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName(
-            "C4 failures: that the server does not know the key is told as far as it says so; Ready as soon as it does")
+    @DisplayName("C4 failures: an unknown access key is reported as Forbidden; Ready when the server accepts the key")
     void wrongKey() {
-        offsite.whileBroken(s3 -> s3.take(S3Keys.random()), () -> {
+        offsite.whileBroken(s3 -> s3.useKeys(S3Keys.random()), () -> {
             offsite.repository("wrong", "backups", "wrong-key", "");
-            assertThat(notReady("wrong", "Forbidden"))
+            assertThat(awaitNotReady("wrong", "Forbidden"))
                     .isEqualTo("s3_exception: Forbidden (Service: S3, Status Code: 403). To fix: correct the keys, or"
                             + " allow them to read and write in the bucket: the service does not say which"
                             + " of the two is wrong");
         });
         offsite.awaitVerified("wrong");
-        resources.delete(SnapshotRepository.class, "wrong", PROMISED);
+        resources.delete(SnapshotRepository.class, "wrong", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName("C4 failures: a wrong secret for the right key is told by its code; Ready as soon as it is right")
+    @DisplayName("C4 failures: a wrong secret key is reported with its error code; Ready when the key is correct")
     void wrongSecret() {
-        offsite.whileBroken(s3 -> s3.take(s3.keys().withWrongSecret()), () -> {
+        offsite.whileBroken(s3 -> s3.useKeys(s3.keys().withWrongSecret()), () -> {
             offsite.repository("wrong", "backups", "wrong-secret", "");
-            assertThat(notReady("wrong", "WrongKey"))
+            assertThat(awaitNotReady("wrong", "WrongKey"))
                     .isEqualTo("SignatureDoesNotMatch: s3_exception: The request signature we calculated does not"
                             + " match the signature you provided. Check your key and signing method."
                             + " (Service: S3, Status Code: 403). To fix: correct the credentials for the"
                             + " storage service");
         });
         offsite.awaitVerified("wrong");
-        resources.delete(SnapshotRepository.class, "wrong", PROMISED);
+        resources.delete(SnapshotRepository.class, "wrong", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName("C4 failures: an endpoint that nobody answers at is told; Ready as soon as it is corrected")
+    @DisplayName("C4 failures: an unreachable endpoint is reported; Ready when it is corrected")
     void unreachableEndpoint() {
         String nowhere = "http://nowhere." + offsite.namespace().name() + ".svc";
         offsite.repository("wrong", "backups", "unreachable", ", endpoint: " + nowhere);
-        assertThat(notReady("wrong", "Unreachable"))
+        assertThat(awaitNotReady("wrong", "Unreachable"))
                 .startsWith("sdk_client_exception: Received an UnknownHostException when attempting to interact with a"
                         + " service.")
                 .endsWith(" for too long. To fix: correct the endpoint (s3.endpoint), or allow connections from the"
@@ -127,12 +125,11 @@ class C04FailuresTest {
         offsite.repository(
                 "wrong", "backups", "unreachable", ", endpoint: " + offsite.s3().endpoint());
         offsite.awaitVerified("wrong");
-        resources.delete(SnapshotRepository.class, "wrong", PROMISED);
+        resources.delete(SnapshotRepository.class, "wrong", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName(
-            "C4 failures: a Secret that is missing, or lacks its keys, is told by name; Ready as soon as it is right")
+    @DisplayName("C4 failures: a missing or incomplete Secret is reported by name; Ready when it is corrected")
     void wrongSecretOfTheCluster() {
         resources.apply("SnapshotRepository", "wrong", """
                 external: {url: "%s", flavor: OpenSearch, credentialsSecretName: nobody}
@@ -140,61 +137,67 @@ class C04FailuresTest {
                 settings: {shard_path_type: fixed}
                 deletionPolicy: Deregister
                 """.formatted(offsite.url()));
-        assertThat(notReady("wrong", "SecretMissing"))
+        assertThat(awaitNotReady("wrong", "SecretMissing"))
                 .isEqualTo("external.credentialsSecretName: there is no Secret nobody in this namespace: create it");
 
         secret("nobody", Map.of("username", "somebody"));
-        assertThat(notReady("wrong", "CredentialsRefused")).contains("kubectl patch secret nobody");
+        assertThat(awaitNotReady("wrong", "CredentialsRefused")).contains("kubectl patch secret nobody");
 
         secret("nobody", Map.of("username", "somebody", "url", offsite.url()));
         String lacking = "external.credentialsSecretName: Secret nobody: it needs the keys username and password";
-        Waiting.until("what the Secret lacks", SOON, () -> "", () -> notReady("wrong", "SecretMissing")
-                .startsWith(lacking));
+        Waiting.until(
+                "the message about the missing keys", SOON, () -> "", () -> awaitNotReady("wrong", "SecretMissing")
+                        .startsWith(lacking));
 
         secret("nobody", Map.of("username", "somebody", "password", "something", "url", offsite.url()));
         offsite.awaitVerified("wrong");
-        resources.delete(SnapshotRepository.class, "wrong", PROMISED);
+        resources.delete(SnapshotRepository.class, "wrong", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName(
-            "C4 failures: S3 dies in the middle of a snapshot: told while it lasts, then it ends, and the next succeeds")
+    @DisplayName("C4 failures: S3 stops during a snapshot: the status reports it, the Snapshot fails, and the next one"
+            + " succeeds")
     void serverDiesDuringSnapshot() {
         offsite.slow("snapshot", false);
         resources.apply("Snapshot", "cut-off", "repositoryRef: {name: slow}\n");
         Waiting.until(
-                "some of the snapshot taken",
+                "progress of the snapshot",
                 SOON,
                 () -> resources.state(Snapshot.class, "cut-off", ""),
-                () -> status("cut-off").percent() > SOME);
+                () -> status("cut-off").percent() > MIN_PERCENT);
         offsite.whileBroken(S3Server::stop, () -> {
-            Waiting.until("trouble told", SOON, () -> resources.state(Snapshot.class, "cut-off", ""), () -> !resources
-                    .condition(Snapshot.class, "cut-off", "Succeeded")
-                    .orElseThrow()
-                    .getReason()
-                    .equals("Running"));
-            Console.say("  while it is away: " + resources.state(Snapshot.class, "cut-off", ""));
+            Waiting.until(
+                    "the status to report the failure",
+                    SOON,
+                    () -> resources.state(Snapshot.class, "cut-off", ""),
+                    () -> !resources
+                            .condition(Snapshot.class, "cut-off", "Succeeded")
+                            .orElseThrow()
+                            .getReason()
+                            .equals("Running"));
+            Console.print("  while S3 is stopped: " + resources.state(Snapshot.class, "cut-off", ""));
         });
         Waiting.until(
-                "its end",
+                "the end of the snapshot",
                 LATER,
                 () -> resources.state(Snapshot.class, "cut-off", ""),
                 () -> status("cut-off").finishedAt() != null);
-        Console.say("  in the end: " + resources.state(Snapshot.class, "cut-off", ""));
+        Console.print("  in the end: " + resources.state(Snapshot.class, "cut-off", ""));
         Condition end =
                 resources.condition(Snapshot.class, "cut-off", "Succeeded").orElseThrow();
         assertThat(end.getStatus()).isEqualTo("False");
         assertThat(end.getReason()).isIn("Partial", "Failed", "SnapshotMissing");
         offsite.awaitVerified("slow");
         resources.apply("Snapshot", "next", "repositoryRef: {name: slow}\n");
-        ended(Snapshot.class, "next", "True", "Completed");
-        resources.delete(Snapshot.class, "cut-off", PROMISED);
-        resources.delete(Snapshot.class, "next", PROMISED);
-        resources.delete(SnapshotRepository.class, "slow", PROMISED);
+        awaitResult(Snapshot.class, "next", "True", "Completed");
+        resources.delete(Snapshot.class, "cut-off", DELETION_TIMEOUT);
+        resources.delete(Snapshot.class, "next", DELETION_TIMEOUT);
+        resources.delete(SnapshotRepository.class, "slow", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName("C4 failures: S3 dies in the middle of a restore: it ends and names a shard, and the next succeeds")
+    @DisplayName("C4 failures: S3 stops during a restore: the Restore fails and names a shard, and the next one"
+            + " succeeds")
     void serverDiesDuringRestore() {
         offsite.slow("sound", true);
         resources.apply("Restore", "cut-off", """
@@ -203,13 +206,13 @@ class C04FailuresTest {
                 rename: {pattern: (.+), replacement: half-$1}
                 """);
         Waiting.until(
-                "some of it restored",
+                "progress of the restore",
                 SOON,
                 () -> resources.state(Restore.class, "cut-off", ""),
-                () -> resources.get(Restore.class, "cut-off").getStatus().percent() > SOME);
+                () -> resources.get(Restore.class, "cut-off").getStatus().percent() > MIN_PERCENT);
         offsite.whileBroken(S3Server::stop, () -> {
             Condition failed = resources.await(Restore.class, "cut-off", "Succeeded", "False", "RestoreFailed", LATER);
-            Console.say("  " + failed.getMessage());
+            Console.print("  " + failed.getMessage());
             assertThat(failed.getMessage()).contains("Elasticsearch could not restore shard ", " of half-logs");
         });
 
@@ -219,23 +222,23 @@ class C04FailuresTest {
                 snapshotRef: {name: whole}
                 rename: {pattern: (.+), replacement: half-$1}
                 """);
-        ended(Restore.class, "next", "True", "Verified");
+        awaitResult(Restore.class, "next", "True", "Verified");
         assertThat(api.count("half-logs")).isEqualTo(DOCUMENTS);
         api.send("DELETE", "/half-logs", null);
-        resources.delete(Restore.class, "cut-off", PROMISED);
-        resources.delete(Restore.class, "next", PROMISED);
-        resources.delete(SnapshotRepository.class, "slow", PROMISED);
+        resources.delete(Restore.class, "cut-off", DELETION_TIMEOUT);
+        resources.delete(Restore.class, "next", DELETION_TIMEOUT);
+        resources.delete(SnapshotRepository.class, "slow", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName("C4 failures: what the disks have no room for is not begun, and both sizes are told")
+    @DisplayName("C4 failures: a restore that does not fit on the disks does not start, and both sizes are reported")
     void diskTooSmall() {
         api.send("PUT", "/_cluster/settings", Elastic.diskWatermarks("100tb", "1mb", "1kb"));
         resources.apply("Restore", "large", """
                 snapshotRef: {name: whole}
                 rename: {pattern: (.+), replacement: large-$1}
                 """);
-        assertThat(ended(Restore.class, "large", "False", "DiskTooSmall"))
+        assertThat(awaitResult(Restore.class, "large", "False", "DiskTooSmall"))
                 .matches("the snapshot needs [0-9.]+ [KM]iB, and the data nodes have 0 B left below the low disk"
                         + " watermark: enlarge the volumes, add nodes, or restore fewer indices");
 
@@ -244,17 +247,17 @@ class C04FailuresTest {
                 snapshotRef: {name: whole}
                 rename: {pattern: (.+), replacement: large-$1}
                 """);
-        ended(Restore.class, "fits", "True", "Verified");
+        awaitResult(Restore.class, "fits", "True", "Verified");
         api.send("DELETE", "/large-logs", null);
-        resources.delete(Restore.class, "large", PROMISED);
-        resources.delete(Restore.class, "fits", PROMISED);
+        resources.delete(Restore.class, "large", DELETION_TIMEOUT);
+        resources.delete(Restore.class, "fits", DELETION_TIMEOUT);
     }
 
     @Test
-    @DisplayName("C4 failures: names that are taken, by an index and by an alias, are told, and nothing is begun")
+    @DisplayName("C4 failures: a name conflict with an index or an alias is reported, and the restore does not start")
     void conflictingIndex() {
         resources.apply("Restore", "taken", "snapshotRef: {name: whole}\n");
-        assertThat(ended(Restore.class, "taken", "False", "IndexConflict"))
+        assertThat(awaitResult(Restore.class, "taken", "False", "IndexConflict"))
                 .isEqualTo(
                         "these indices already exist: logs. Delete them, restore under other names (spec.rename), or set"
                                 + " spec.conflict: Overwrite to replace their content");
@@ -264,21 +267,22 @@ class C04FailuresTest {
                 snapshotRef: {name: whole}
                 rename: {pattern: (.+), replacement: all-$1}
                 """);
-        assertThat(ended(Restore.class, "aliased", "False", "IndexConflict"))
+        assertThat(awaitResult(Restore.class, "aliased", "False", "IndexConflict"))
                 .isEqualTo(
                         "these aliases already exist: all-logs. Remove them, or restore under other names (spec.rename)");
         api.send("POST", "/_aliases", "{\"actions\":[{\"remove\":{\"index\":\"logs\",\"alias\":\"all-logs\"}}]}");
-        resources.delete(Restore.class, "taken", PROMISED);
-        resources.delete(Restore.class, "aliased", PROMISED);
+        resources.delete(Restore.class, "taken", DELETION_TIMEOUT);
+        resources.delete(Restore.class, "aliased", DELETION_TIMEOUT);
     }
 
-    private static String notReady(String repository, String reason) {
+    private static String awaitNotReady(String repository, String reason) {
         return resources
                 .await(SnapshotRepository.class, repository, "Ready", "False", reason, SOON)
                 .getMessage();
     }
 
-    private static String ended(Class<? extends CustomResource<?, ?>> kind, String name, String status, String reason) {
+    private static String awaitResult(
+            Class<? extends CustomResource<?, ?>> kind, String name, String status, String reason) {
         return resources.await(kind, name, "Succeeded", status, reason, SOON).getMessage();
     }
 

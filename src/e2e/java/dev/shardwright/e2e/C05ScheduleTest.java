@@ -32,13 +32,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** A backup each minute, as long as is asked for, and rehearsed. */
+/** A schedule that takes a snapshot each minute, with retention and restore drills. */
 @EndToEnd
 @Order(EndToEnd.LONGEST)
 @DisplayName("C5 schedule")
 class C05ScheduleTest {
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration PROMISED = Duration.ofSeconds(30);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
     private static final int RUNS = 6;
     private static final int KEPT = 3;
     private static final int FAILING_RUNS = 2;
@@ -50,9 +50,9 @@ class C05ScheduleTest {
     private Elastic api;
 
     @Test
-    @DisplayName("C5 schedule each minute: of six snapshots three are kept, and rehearsed;"
-            + " while later ones fail the last good one stays")
-    void keepsWhatIsAskedForAndAlwaysAGoodOne(TestNamespaces namespaces, Operator operator) {
+    @DisplayName("C5 schedule each minute: three of six snapshots are kept, and drills restore them; while later ones"
+            + " fail, the last successful one is kept")
+    void appliesRetentionAndKeepsLastSuccessfulSnapshot(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("c5");
         resources = new Resources(namespace);
@@ -68,25 +68,27 @@ class C05ScheduleTest {
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         Instant began = Instant.now();
 
-        keeping(KEPT);
+        applySchedule(KEPT);
         threeOfSixAreKept();
-        proofIsToldAndCleared(began);
-        lastGoodOneStays();
-        resources.delete(SnapshotSchedule.class, "often", PROMISED);
+        drillIsReportedAndCleanedUp(began);
+        lastSuccessfulSnapshotIsKept();
+        resources.delete(SnapshotSchedule.class, "often", DELETION_TIMEOUT);
     }
 
     private void threeOfSixAreKept() {
         NavigableSet<String> seen = new TreeSet<>();
-        Waiting.until(RUNS + " good runs", Duration.ofMinutes(RUNS + 3), this::state, () -> {
-            NavigableSet<String> good = good();
-            seen.addAll(good);
-            assertThat(good.size()).as("good ones kept").isBetween(Math.min(KEPT, seen.size()), KEPT + 1);
+        Waiting.until(RUNS + " successful runs", Duration.ofMinutes(RUNS + 3), this::state, () -> {
+            NavigableSet<String> successful = successful();
+            seen.addAll(successful);
+            assertThat(successful.size())
+                    .as("successful Snapshots kept")
+                    .isBetween(Math.min(KEPT, seen.size()), KEPT + 1);
             return seen.size() >= RUNS;
         });
-        Waiting.until("the newest " + KEPT + " kept, here and in the repository", SOON, this::state, () -> {
-            NavigableSet<String> good = good();
-            seen.addAll(good);
-            return good.equals(newest(seen)) && inRepository().equals(taken()) && status().kept() == KEPT;
+        Waiting.until("the newest " + KEPT + " kept, as resources and in the repository", SOON, this::state, () -> {
+            NavigableSet<String> successful = successful();
+            seen.addAll(successful);
+            return successful.equals(newest(seen)) && inRepository().equals(taken()) && status().kept() == KEPT;
         });
         assertThat(reason("Ready")).isEqualTo("True Scheduled");
         for (JsonNode snapshot : snapshots()) {
@@ -97,16 +99,16 @@ class C05ScheduleTest {
         }
     }
 
-    /** Of the drills that went on meanwhile: what the last one found, and that nothing is left of it. */
-    private void proofIsToldAndCleared(Instant began) {
+    /** Checks the result of the last drill, and that its scratch indices are deleted. */
+    private void drillIsReportedAndCleanedUp(Instant began) {
         Waiting.until(
-                "a drill cleared away",
+                "the cleanup of a drill",
                 SOON,
                 this::state,
                 () -> status().lastProof() != null
                         && status().lastProof().name().equals(status().clearedDrill()));
         ScheduledRun proof = status().lastProof();
-        Console.say("  proof: " + proof);
+        Console.print("  proof: " + proof);
         assertThat(proof.message())
                 .matches("often-[0-9]{8}-[0-9]{6}: " + DOCUMENTS + " documents in 2 indices, as expected");
         Restore drill = resources.get(Restore.class, proof.name());
@@ -123,24 +125,24 @@ class C05ScheduleTest {
                         status().lastFailedDrill() == null
                                 ? ""
                                 : status().lastFailedDrill().message())
-                .as("drills that did not end well")
+                .as("the last failed drill")
                 .matches("|skipped: there is no successful snapshot");
         Waiting.until("no scratch index left", SOON, this::state, () -> api.get("/_cat/indices/rehearsal-*?format=json")
                 .isEmpty());
     }
 
-    /** With an index that has no shard, no snapshot can be taken of everything. */
-    private void lastGoodOneStays() {
-        keeping(1);
-        Waiting.until("one kept", SOON, this::state, () -> good().size() == 1);
+    /** An index with an unassigned shard makes every snapshot of all indices fail. */
+    private void lastSuccessfulSnapshotIsKept() {
+        applySchedule(1);
+        Waiting.until("one kept", SOON, this::state, () -> successful().size() == 1);
         api.send(
                 "PUT",
                 "/stuck?wait_for_active_shards=0",
                 "{\"settings\":{\"index.routing.allocation.require._name\":\"nobody\",\"number_of_replicas\":0}}");
         Waiting.until("a run that fails", SOON, this::state, () -> !failed().isEmpty());
-        String last = good().getFirst();
+        String last = successful().getFirst();
         Waiting.until("runs that fail", Duration.ofMinutes(FAILING_RUNS + 2), this::state, () -> {
-            assertThat(good()).containsExactly(last);
+            assertThat(successful()).containsExactly(last);
             assertThat(inRepository()).containsAll(taken());
             return failed().size() >= FAILING_RUNS;
         });
@@ -148,7 +150,7 @@ class C05ScheduleTest {
         Condition why = resources
                 .condition(Snapshot.class, bad.getMetadata().getName(), "Succeeded")
                 .orElseThrow();
-        Console.say("  failed: " + why.getReason() + ": " + why.getMessage());
+        Console.print("  failed: " + why.getReason() + ": " + why.getMessage());
         assertThat(why.getReason()).isEqualTo("ShardsMissing");
         assertThat(why.getMessage()).contains("[stuck]", "Create a new Snapshot without these indices");
         Waiting.until(
@@ -164,17 +166,17 @@ class C05ScheduleTest {
         api.send("DELETE", "/rescued-logs,rescued-orders,stuck", null);
 
         Waiting.until(
-                "a newer good one in its place",
+                "a newer successful Snapshot to replace it",
                 SOON,
                 this::state,
-                () -> good().size() == 1
-                        && !good().contains(last)
+                () -> successful().size() == 1
+                        && !successful().contains(last)
                         && inRepository().equals(taken()));
         Waiting.until(
                 "protected again", SOON, this::state, () -> reason("Protected").equals("True LastRunSucceeded"));
     }
 
-    private void keeping(int count) {
+    private void applySchedule(int count) {
         resources.apply("SnapshotSchedule", "often", """
                 schedule: "* * * * *"
                 retention: {maxCount: %d}
@@ -199,8 +201,8 @@ class C05ScheduleTest {
                 .orElse("");
     }
 
-    /** Names of good Snapshots, the oldest first: they end with their time. */
-    private NavigableSet<String> good() {
+    /** The names of successful Snapshots, oldest first, because each name ends with a timestamp. */
+    private NavigableSet<String> successful() {
         return all("True").stream().map(s -> s.getMetadata().getName()).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -217,7 +219,7 @@ class C05ScheduleTest {
                 .toList();
     }
 
-    /** What good Snapshots are called in the repository. */
+    /** The names of the successful Snapshots in the repository. */
     private NavigableSet<String> taken() {
         return all("True").stream().map(s -> s.getStatus().snapshot()).collect(Collectors.toCollection(TreeSet::new));
     }
@@ -235,7 +237,7 @@ class C05ScheduleTest {
     }
 
     private String state() {
-        return "good " + good() + ", " + failed().size() + " failed; "
+        return "good " + successful() + ", " + failed().size() + " failed; "
                 + resources.state(SnapshotSchedule.class, "often", "");
     }
 }

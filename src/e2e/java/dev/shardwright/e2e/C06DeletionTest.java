@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever goes first, everything goes. */
+/** Resources can be deleted in any order, and no finalizer blocks the deletion. */
 @EndToEnd
 @Order(EndToEnd.LONG)
 @DisplayName("C6 deletion in any order")
 class C06DeletionTest {
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration PROMISED = Duration.ofSeconds(30);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
 
     private static final List<Class<? extends CustomResource<?, ?>>> KINDS =
             List.of(ElasticCluster.class, SnapshotRepository.class, Snapshot.class, Restore.class);
@@ -52,7 +52,7 @@ class C06DeletionTest {
         noFinalizerHangs(order, namespaces, operator);
     }
 
-    @ParameterizedTest(name = "C6 deletion in any order: {0}; none: the namespace")
+    @ParameterizedTest(name = "C6 deletion in any order: {0} (an empty list deletes the namespace)")
     @MethodSource("orders")
     void noFinalizerHangs(
             List<Class<? extends CustomResource<?, ?>>> order, TestNamespaces namespaces, Operator operator) {
@@ -78,7 +78,7 @@ class C06DeletionTest {
 
         if (order.isEmpty()) {
             namespace.client().namespaces().withName(namespace.name()).delete();
-            // Kubernetes takes the pods first, and marks the rest when they have gone.
+            // Kubernetes deletes the pods first, and marks the other objects for deletion afterwards.
             KINDS.forEach(kind -> {
                 Waiting.until(
                         kind.getSimpleName() + " marked for deletion",
@@ -86,12 +86,13 @@ class C06DeletionTest {
                         () -> resources.state(kind, "es", ""),
                         () -> resources.find(kind, "es").stream().allMatch(CustomResource::isMarkedForDeletion));
                 Waiting.until(
-                        kind.getSimpleName() + " gone", PROMISED, () -> resources.state(kind, "es", ""), () -> resources
-                                .find(kind, "es")
-                                .isEmpty());
+                        kind.getSimpleName() + " gone",
+                        DELETION_TIMEOUT,
+                        () -> resources.state(kind, "es", ""),
+                        () -> resources.find(kind, "es").isEmpty());
             });
         } else {
-            order.forEach(kind -> resources.delete(kind, "es", PROMISED));
+            order.forEach(kind -> resources.delete(kind, "es", DELETION_TIMEOUT));
         }
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What the care of a Restore costs: its checks, its polling, its records. */
+/** Measures the overhead of a Restore: its checks, polling and status updates. */
 @EndToEnd
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
@@ -34,12 +34,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 class C07SpeedTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final List<String> INDICES = List.of("logs-1", "logs-2", "logs-3", "orders", "people");
-    private static final int EACH = 40_000;
-    private static final int BYTES_EACH = 500;
+    private static final int DOCUMENTS_PER_INDEX = 40_000;
+    private static final int BYTES_PER_DOCUMENT = 500;
     private static final int ROUNDS = 5;
-    private static final double MOST_TIMES_SLOWER = 1.1;
+    private static final double MAX_TIME_RATIO = 1.1;
 
-    /** Made in the test as well as by hand: named so, and thrown away after each round. */
+    /** The indices that both variants restore. They are deleted after each restore. */
     private static final String COPIES = "copy-*";
 
     private static final String RENAMED = "copy-$1";
@@ -63,24 +63,24 @@ class C07SpeedTest {
         resources.await(Snapshot.class, "all", "Succeeded", "True", "Completed", SOON);
         String taken = resources.get(Snapshot.class, "all").getStatus().snapshot();
 
-        byUs(resources, "warm-up"); // the first one is slower, in Elasticsearch and in the operator
+        withOperator(resources, "warm-up"); // the first one is slower, in Elasticsearch and in the operator
         clear(api);
         List<Double> byHand = new ArrayList<>();
-        List<Double> byUs = new ArrayList<>();
+        List<Double> withOperator = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
-            byUs.add(byUs(resources, "round-" + round));
+            withOperator.add(withOperator(resources, "round-" + round));
             clear(api);
             byHand.add(byHand(api, taken));
             clear(api);
         }
-        double ratio = Figures.median(byUs) / Figures.median(byHand);
+        double ratio = Figures.median(withOperator) / Figures.median(byHand);
         figures.record("restore-200k-seconds-by-hand", byHand);
-        figures.record("restore-200k-seconds", byUs);
+        figures.record("restore-200k-seconds", withOperator);
         figures.record("restore-200k-ratio", ratio);
-        assertThat(ratio).isLessThanOrEqualTo(MOST_TIMES_SLOWER);
+        assertThat(ratio).isLessThanOrEqualTo(MAX_TIME_RATIO);
     }
 
-    /** What somebody does who knows how: as few requests as possible. */
+    /** Restores without the operator, with as few requests as possible. */
     private static double byHand(Elastic api, String snapshot) {
         long start = System.nanoTime();
         api.send("POST", "/_snapshot/backups/" + snapshot + "/_restore?wait_for_completion=true", """
@@ -91,21 +91,21 @@ class C07SpeedTest {
         api.send("PUT", "/" + COPIES + "/_settings", "{\"index\":{\"refresh_interval\":\"7s\"}}");
         long documents = INDICES.stream().mapToLong(i -> api.count("copy-" + i)).sum();
         double seconds = secondsSince(start);
-        assertThat(documents).isEqualTo((long) INDICES.size() * EACH);
+        assertThat(documents).isEqualTo((long) INDICES.size() * DOCUMENTS_PER_INDEX);
         return seconds;
     }
 
-    private static double byUs(Resources resources, String name) {
+    private static double withOperator(Resources resources, String name) {
         long start = System.nanoTime();
         resources.apply("Restore", name, """
                 snapshotRef: {name: all}
                 rename: {pattern: (.+), replacement: %s}
                 """.formatted(RENAMED));
-        Restore ended = resources.awaitAtOnce(
+        Restore ended = resources.awaitByWatch(
                 Restore.class, name, r -> r.getStatus() != null && r.getStatus().finishedAt() != null, SOON);
         double seconds = secondsSince(start);
-        Console.say("  " + resources.state(Restore.class, name, "Succeeded") + " after " + seconds + " s");
-        assertThat(ended.getStatus().verification().documents()).isEqualTo((long) INDICES.size() * EACH);
+        Console.print("  " + resources.state(Restore.class, name, "Succeeded") + " after " + seconds + " s");
+        assertThat(ended.getStatus().verification().documents()).isEqualTo((long) INDICES.size() * DOCUMENTS_PER_INDEX);
         assertThat(resources.condition(Restore.class, name, "Succeeded"))
                 .hasValueSatisfying(c -> assertThat(c.getReason()).isEqualTo("Verified"));
         return seconds;
@@ -122,15 +122,15 @@ class C07SpeedTest {
                 null);
     }
 
-    /** Text that does not shrink much: restoring is copying. */
+    /** Uses random text that compresses poorly, so that copying takes most of the restore time. */
     private static void fill(Elastic api, String index) {
         api.send("PUT", "/" + index, """
                 {"settings": {"number_of_shards": 1, "number_of_replicas": 0, "refresh_interval": "7s"},
                  "mappings": {"dynamic": false}}
                 """);
         Random random = new Random(index.hashCode());
-        byte[] bytes = new byte[BYTES_EACH];
-        api.index(index, EACH, i -> {
+        byte[] bytes = new byte[BYTES_PER_DOCUMENT];
+        api.index(index, DOCUMENTS_PER_INDEX, i -> {
             random.nextBytes(bytes);
             return "{\"n\":" + i + ",\"text\":\"" + HexFormat.of().formatHex(bytes) + "\"}";
         });

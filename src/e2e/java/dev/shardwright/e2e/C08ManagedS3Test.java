@@ -33,7 +33,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Two clusters of the operator's own and one bucket: one writes its snapshots there, the other one only reads. */
+/** Two managed clusters share one bucket: one writes snapshots to it, and the other only reads them. */
 @EndToEnd
 @Order(EndToEnd.LONGEST)
 @DisplayName("C8 managed clusters and S3")
@@ -42,7 +42,7 @@ class C08ManagedS3Test {
     private static final String BUCKET = "backups";
     private static final String KEYSTORE = "/usr/share/elasticsearch/bin/elasticsearch-keystore";
     private static final String KEYS = "s3-keys";
-    /** Repositories, and with them the S3 clients of their keys. */
+    /** The names of the repositories, which are also the names of their S3 clients. */
     private static final String WRITER = "offsite";
 
     private static final String READER = "archive";
@@ -53,7 +53,7 @@ class C08ManagedS3Test {
     private S3Server s3;
 
     @Test
-    @DisplayName("C8 managed clusters and S3: keys into every keystore, scheduled snapshots, restored and verified on a"
+    @DisplayName("C8 managed clusters and S3: keys in every keystore, scheduled snapshots, restored and verified on a"
             + " second cluster that only reads, and rotated keys without a restart")
     void fromOneClusterToAnother(TestNamespaces namespaces, Operator operator) {
         TestNamespace namespace = namespaces.open("c8");
@@ -99,7 +99,7 @@ class C08ManagedS3Test {
         assertThat(status(repository).verifiedNodes()).isEqualTo(nodes);
     }
 
-    /** The name of a snapshot that a schedule has taken. It takes no further one. */
+    /** Waits for a scheduled snapshot, suspends the schedule, and returns the name of the Snapshot. */
     private String scheduledSnapshot() {
         String spec = """
                 schedule: "* * * * *"
@@ -149,12 +149,12 @@ class C08ManagedS3Test {
         s3.rotate();
         assertThat(writing.elastic().refusal("POST", "/_snapshot/" + WRITER + "/_verify", null))
                 .contains("The AWS Access Key Id you provided does not exist in our records.");
-        String writerProof = status(WRITER).verifiedAt();
-        String readerProof = status(READER).verifiedAt();
+        String writerVerifiedAt = status(WRITER).verifiedAt();
+        String readerVerifiedAt = status(READER).verifiedAt();
 
         namespace.apply(s3.keys().credentials(KEYS));
-        awaitNewProof(WRITER, writerProof);
-        awaitNewProof(READER, readerProof);
+        awaitNewVerification(WRITER, writerVerifiedAt);
+        awaitNewVerification(READER, readerVerifiedAt);
         assertThat(accessKeys(writing, WRITER)).containsExactly(s3.keys().access());
         assertThat(accessKeys(reading, READER)).containsExactly(s3.keys().access());
 
@@ -165,10 +165,10 @@ class C08ManagedS3Test {
         assertThat(writing.awaitSettled(SOON).incarnations()).isEqualTo(writers);
     }
 
-    /** Once the old keys are refused, only the new ones can prove anything. */
-    private void awaitNewProof(String repository, String old) {
+    /** S3 rejects the old keys, so a new verification shows that the nodes use the new keys. */
+    private void awaitNewVerification(String repository, String old) {
         Waiting.until(
-                "a new proof for " + repository,
+                "a new verification of " + repository,
                 SOON,
                 () -> resources.state(SnapshotRepository.class, repository, "Ready"),
                 () -> !old.equals(status(repository).verifiedAt()));
@@ -179,7 +179,7 @@ class C08ManagedS3Test {
         return resources.get(SnapshotRepository.class, repository).getStatus();
     }
 
-    /** The names of the keys of an S3 client in the keystores of all nodes of a cluster. */
+    /** The access keys of an S3 client in the keystores of all nodes of a cluster. */
     private static Set<String> accessKeys(Cluster cluster, String client) {
         TestNamespace namespace = cluster.namespace();
         return cluster.pods().stream()

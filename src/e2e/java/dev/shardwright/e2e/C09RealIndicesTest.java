@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Indices as people have them: with rollover aliases, allocation filters, blocks, and those of Elasticsearch itself. */
+/** Indices as in production: with rollover aliases, allocation filters and blocks, and system indices. */
 @EndToEnd
 @Order(EndToEnd.LONGEST)
 @DisplayName("C9 real indices")
@@ -56,8 +56,8 @@ class C09RealIndicesTest {
     }
 
     @Test
-    @DisplayName("C9 real indices: U1 the former write index of a rollover alias is restored without the alias, and the"
-            + " message says how")
+    @DisplayName("C9 real indices: U1 the former write index of a rollover alias can be restored without the alias,"
+            + " and the message explains how")
     void rolloverAlias() {
         api.send("PUT", "/u1-000001", """
                 {"settings": {"number_of_replicas": 0}, "aliases": {"u1": {"is_write_index": true}}}""");
@@ -68,7 +68,7 @@ class C09RealIndicesTest {
         api.send("DELETE", "/u1-000001", null);
 
         resources.apply("Restore", "u1", "snapshotRef: {name: u1}\n");
-        assertThat(ended("u1", "False", "AliasConflict"))
+        assertThat(awaitResult("u1", "False", "AliasConflict"))
                 .isEqualTo("these aliases would have two write indices: u1 (u1-000001 and u1-000002). Set"
                         + " spec.includeAliases to false to restore the indices without aliases");
 
@@ -78,7 +78,7 @@ class C09RealIndicesTest {
                 snapshot: %s
                 verification: None
                 """.formatted(name));
-        assertThat(ended("u1-foreign", "False", "Refused"))
+        assertThat(awaitResult("u1-foreign", "False", "Refused"))
                 .contains("alias [u1] has more than one write index")
                 .endsWith("Set spec.includeAliases to false");
 
@@ -86,16 +86,16 @@ class C09RealIndicesTest {
                 snapshotRef: {name: u1}
                 rename: {pattern: (.+), replacement: copy-$1}
                 """);
-        ended("u1-copy", "True", "Verified");
+        awaitResult("u1-copy", "True", "Verified");
         resources.apply("Restore", "u1-alone", "snapshotRef: {name: u1}\nincludeAliases: false\n");
-        ended("u1-alone", "True", "Verified");
+        awaitResult("u1-alone", "True", "Verified");
         assertThat(api.get("/_alias/u1").fieldNames()).toIterable().containsExactly("u1-000002");
     }
 
     @Test
-    @DisplayName("C9 real indices: U2 a pattern with a dot leaves system indices to their features; closed and blocked"
-            + " indices stop no backup")
-    void everything() {
+    @DisplayName("C9 real indices: U2 a pattern with a dot includes system indices as feature states; closed and"
+            + " blocked indices do not fail the snapshot")
+    void systemClosedAndBlockedIndices() {
         api.index("u2", 10);
         api.send("POST", "/u2/_forcemerge?wait_for_completion=false", null);
         Waiting.until("the system index .tasks", SOON, () -> "", () -> api.get(
@@ -124,8 +124,7 @@ class C09RealIndicesTest {
     }
 
     @Test
-    @DisplayName(
-            "C9 real indices: U15 an index for nodes that the cluster does not have is named before anything changes")
+    @DisplayName("C9 real indices: U15 an allocation filter that matches no node is reported before anything changes")
     void allocationFilter(Operator operator) {
         api.send("PUT", "/u15", """
                 {"settings": {"number_of_replicas": 0, "index.routing.allocation.require.temp": "hot"}}""");
@@ -142,9 +141,9 @@ class C09RealIndicesTest {
         // The Restore waits two minutes for a matching node, and again after each restart of the operator.
         operator.exclusively(() -> {
             resources.apply("Restore", "u15", restore);
-            ended("u15", "False", "NoMatchingNode");
+            awaitResult("u15", "False", "NoMatchingNode");
         });
-        assertThat(ended("u15", "False", "NoMatchingNode"))
+        assertThat(awaitResult("u15", "False", "NoMatchingNode"))
                 .startsWith(
                         "no node of the cluster may hold u15, because of index.routing.allocation.require.temp: hot.")
                 .endsWith("spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
@@ -152,11 +151,11 @@ class C09RealIndicesTest {
 
         resources.apply(
                 "Restore", "u15-anywhere", restore + "ignoreIndexSettings: [index.routing.allocation.require.temp]\n");
-        ended("u15-anywhere", "True", "Verified");
+        awaitResult("u15-anywhere", "True", "Verified");
         assertThat(plain.count("u15")).isEqualTo(10);
     }
 
-    private static String ended(String restore, String status, String reason) {
+    private static String awaitResult(String restore, String status, String reason) {
         return resources
                 .await(Restore.class, restore, "Succeeded", status, reason, SOON)
                 .getMessage();

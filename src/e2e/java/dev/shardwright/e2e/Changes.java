@@ -11,20 +11,20 @@ import java.util.stream.Collectors;
 
 /** Changes of a running cluster, as a user makes them. */
 final class Changes {
-    /** For a node or two to come or go. */
+    /** The timeout for adding or removing one or two nodes. */
     static final Duration A_FEW_NODES = Duration.ofMinutes(6);
 
-    /** For every node of a small cluster to restart, one after the other, on two cores. */
+    /** The timeout for a rolling restart of a small cluster on two cores. */
     static final Duration EVERY_NODE = Duration.ofMinutes(12);
 
     private Changes() {}
 
-    /** Applies it and waits until it is carried out. */
-    static void carryOut(Cluster cluster, ClusterManifest wanted, Duration atMost) {
+    /** Applies the manifest and waits until the cluster is settled. */
+    static void applyAndWait(Cluster cluster, ClusterManifest wanted, Duration atMost) {
         long began = System.nanoTime();
         cluster.namespace().apply(wanted);
         cluster.awaitSettled(atMost);
-        Console.say("  carried out in %d s: %s"
+        Console.print("  applied in %d s: %s"
                 .formatted(Duration.ofNanos(System.nanoTime() - began).toSeconds(), podNames(cluster)));
     }
 
@@ -32,12 +32,12 @@ final class Changes {
         return manifest.putInPool(pool, "replicas", Integer.toString(replicas));
     }
 
-    /** A setting that every node takes, and that needs a restart. */
+    /** Adds a setting that is valid on every node and requires a restart. */
     static ClusterManifest configured(ClusterManifest manifest, String pool) {
         return manifest.putInPool(pool, "config", "{indices.recovery.max_bytes_per_sec: 80mb}");
     }
 
-    /** The same pool under another name, which means: other nodes. */
+    /** Renames a pool, which replaces all of its nodes. */
     static ClusterManifest renamed(ClusterManifest manifest, String pool, String name) {
         return manifest.with(m -> m.pool(pool).put("name", name));
     }

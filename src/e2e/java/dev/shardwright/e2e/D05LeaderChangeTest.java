@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Two operators, and specs that change all the time: one of them works, then the other. */
+/** Two operator replicas while specs change continuously. Only one of them works at a time. */
 @EndToEnd
 @Tag(EndToEnd.MEASURES)
 @Isolated("kills the operator")
@@ -45,14 +45,15 @@ class D05LeaderChangeTest {
     private static final Duration BETWEEN_EDITS = Duration.ofMillis(200);
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    /** From when the lease was given back. */
+    /** Measured from the release of the lease. */
     private static final Duration AFTER_A_CLEAN_STOP = Duration.ofSeconds(3);
 
-    /** From when it was last renewed: it lasts for fifteen seconds, and the others look every three. */
+    /** Measured from the last renewal. The lease lasts 15 seconds, and the other replica checks it every 3 seconds. */
     private static final Duration AFTER_A_KILL = Duration.ofSeconds(18);
 
     @Test
-    @DisplayName("D5 leader stopped five times under edits: the other works within 3 s, and never both")
+    @DisplayName("D5 leader stopped five times during edits: the other replica takes over within 3 s, and they never"
+            + " write at the same time")
     void cleanStop(
             KubernetesClient client, TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
         change(namespaces, operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
@@ -61,38 +62,40 @@ class D05LeaderChangeTest {
     }
 
     @Test
-    @DisplayName("D5 leader killed five times under edits: the other works when the lease has ended, and never both")
+    @DisplayName("D5 leader killed five times during edits: the other replica takes over when the lease expires, and"
+            + " they never write at the same time")
     void kill(TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
         change(namespaces, operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
     }
 
-    /** The lease is still in the name of the pod when its container starts again. */
+    /** The lease still names the pod as its holder when the container restarts. */
     @Test
-    @DisplayName("D5 leader's container killed under edits: who works next has taken the lease, also in the same pod")
+    @DisplayName("D5 leader's container killed during edits: the next leader acquires the lease before it writes, also"
+            + " in the same pod")
     void crash(TestNamespaces namespaces, Operator operator, AuditLog audit) {
         audit.require();
-        underEdits(namespaces, operator, () -> {
-            String old = Pods.name(leaderAtWork(operator, audit, Instant.now()));
+        duringEdits(namespaces, operator, () -> {
+            String old = Pods.name(awaitActiveLeader(operator, audit, Instant.now()));
             operator.crash();
             Instant dead = Instant.now();
             Waiting.until(
-                    "an operator at work again",
+                    "a write of the next leader",
                     SOON,
                     () -> "",
-                    () -> work(audit, dead).size() > 0);
-            Request first = work(audit, dead).all().stream()
+                    () -> writesSince(audit, dead).size() > 0);
+            Request first = writesSince(audit, dead).all().stream()
                     .min(Comparator.comparing(Request::at))
                     .orElseThrow();
             Requests elections =
                     audit.of(Operator.USER, dead, first.at()).by(first.pod()).elections();
-            Console.say("  %s crashed; first write by %s after %s".formatted(old, first.pod(), elections));
+            Console.print("  %s crashed; first write by %s after %s".formatted(old, first.pod(), elections));
             assertThat(elections.size())
-                    .as("the lease of the process before it given back, if it was in this pod, and taken")
+                    .as("lease writes: one to acquire it, and one to release it first if the pod is the same")
                     .isGreaterThanOrEqualTo(first.pod().equals(old) ? 2 : 1);
         });
     }
 
-    private static Requests work(AuditLog audit, Instant from) {
+    private static Requests writesSince(AuditLog audit, Instant from) {
         return audit.of(Operator.USER, from, Instant.now()).writes().where(r -> !r.resource()
                 .equals("selfsubjectrulesreviews"));
     }
@@ -107,17 +110,17 @@ class D05LeaderChangeTest {
             Consumer<Pod> end) {
         audit.require();
         List<Double> seconds = new ArrayList<>();
-        underEdits(namespaces, operator, () -> {
+        duringEdits(namespaces, operator, () -> {
             for (int i = 0; i < CHANGES; i++) {
-                seconds.add(one(operator, audit, end));
+                seconds.add(changeLeaderOnce(operator, audit, end));
             }
         });
         figures.record("leader-change-seconds-" + how, seconds);
-        assertThat(seconds).as("seconds from the lease to the next leader's").allSatisfy(s -> assertThat(s)
+        assertThat(seconds).as("seconds until the next leader has the lease").allSatisfy(s -> assertThat(s)
                 .isLessThanOrEqualTo(atMost.toMillis() / 1000.0));
     }
 
-    private static void underEdits(TestNamespaces namespaces, Operator operator, Runnable changes) {
+    private static void duringEdits(TestNamespaces namespaces, Operator operator, Runnable changes) {
         operator.scale(2);
         TestNamespace namespace = namespaces.open("d5");
         IntStream.range(0, CLUSTERS).forEach(i -> namespace.apply(SINGLE.named("es-" + i)));
@@ -135,11 +138,11 @@ class D05LeaderChangeTest {
         }
     }
 
-    private static Pod leaderAtWork(Operator operator, AuditLog audit, Instant from) {
+    private static Pod awaitActiveLeader(Operator operator, AuditLog audit, Instant from) {
         Waiting.until("a leader", SOON, () -> "", () -> operator.leader().isPresent());
         Pod leader = operator.leader().orElseThrow();
         Waiting.until(
-                "the leader at work",
+                "a write of the leader",
                 SOON,
                 () -> "",
                 () -> audit.of(Operator.USER, from, Instant.now())
@@ -150,15 +153,17 @@ class D05LeaderChangeTest {
         return leader;
     }
 
-    /** One change of leaders; gives the seconds from the last word of the old one about the lease to the first of the new. */
-    private static double one(Operator operator, AuditLog audit, Consumer<Pod> end) {
+    /**
+     * Changes the leader once. Returns the seconds between the old leader's last lease write and the new one's first.
+     */
+    private static double changeLeaderOnce(Operator operator, AuditLog audit, Consumer<Pod> end) {
         operator.awaitReady();
         Instant from = Instant.now();
-        Pod old = leaderAtWork(operator, audit, from);
+        Pod old = awaitActiveLeader(operator, audit, from);
         String oldName = Pods.name(old);
         end.accept(old);
         Waiting.until(
-                "another leader at work",
+                "a write of another leader",
                 SOON,
                 () -> "",
                 () -> audit.of(Operator.USER, from, Instant.now())
@@ -173,12 +178,12 @@ class D05LeaderChangeTest {
         Requests others = all.where(r -> !r.pod().equals(oldName));
         Instant firstNew = first(others.writes().where(r -> !r.resource().equals("selfsubjectrulesreviews")));
         assertThat(firstNew).as("first write of the new leader").isAfter(lastOld);
-        // Its last renewal may lie before the first look.
+        // The last renewal may be earlier than the start of this method.
         Instant given = last(audit.of(Operator.USER, from.minus(SOON), Instant.now())
                 .by(oldName)
                 .elections());
         Instant taken = first(others.elections());
-        Console.say("  %s: last write %s, lease %s; the next: lease %s, first write %s"
+        Console.print("  %s: last write %s, lease %s; the next: lease %s, first write %s"
                 .formatted(oldName, lastOld, given, taken, firstNew));
         return Duration.between(given, taken).toMillis() / 1000.0;
     }

@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Resources that the API server accepts and no type of ours can hold, with the operator as it is deployed. */
+/** Resources that the API server accepts but the model classes cannot represent, with the deployed operator. */
 @EndToEnd
-@DisplayName("E1 one object never harms another")
+@DisplayName("E1 an unreadable resource does not affect others")
 class E01UnreadableResourcesTest {
     private static final int LEVELS = 2_000;
 
     @Test
     @DisplayName(
             "E1 a null and a deeply nested value: other clusters are reconciled, also by an operator that starts later")
-    void operatorGoesOn(TestNamespaces namespaces, Operator operator) {
+    void otherClustersAreReconciled(TestNamespaces namespaces, Operator operator) {
         TestNamespace namespace = namespaces.open("e1");
         operator.exclusively(() -> survives(namespace, operator));
 

@@ -23,12 +23,12 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What the deletion of all resources leaves in Elasticsearch, and what is never touched there. */
+/** Deleting all resources does not delete backups, or repositories that users registered in Elasticsearch. */
 @EndToEnd
-@DisplayName("E2, E9 what belongs to users stays in Elasticsearch")
+@DisplayName("E2, E9 backups and repositories of users stay in Elasticsearch")
 class E02BackupsOutliveTest {
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration PROMISED = Duration.ofSeconds(30);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
 
     /** In the order of the README's command. */
     private static final List<Class<? extends CustomResource<?, ?>>> KINDS =
@@ -38,7 +38,7 @@ class E02BackupsOutliveTest {
             {"type": "fs", "settings": {"location": "%s/by-hand", "compress": "true"}}""".formatted(SharedFolder.PATH);
 
     @Test
-    @DisplayName("E2, E9 all resources around snapshots are deleted: scheduled snapshots stay in their repository,"
+    @DisplayName("E2, E9 all snapshot-related resources are deleted: scheduled snapshots stay in their repository,"
             + " and a repository that was registered by hand stays as it was")
     void deletedResourcesLeaveBackupsAndRepositoriesOfOthers(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
@@ -77,7 +77,7 @@ class E02BackupsOutliveTest {
 
         KINDS.forEach(kind ->
                 namespace.client().resources(kind).inNamespace(namespace.name()).delete());
-        Waiting.until("everything gone", PROMISED, () -> left(resources), () -> left(resources)
+        Waiting.until("everything gone", DELETION_TIMEOUT, () -> left(resources), () -> left(resources)
                 .equals("0 left"));
 
         assertThat(api.get("/_snapshot/backups/_all").findValuesAsText("snapshot"))

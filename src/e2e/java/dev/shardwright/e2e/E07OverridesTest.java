@@ -13,9 +13,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What only pods can show of settings that the operator owns; what is refused before is in A8. */
+/** Overrides of operator-owned settings that need running pods to test. A8 covers those that validation rejects. */
 @EndToEnd
-@DisplayName("E7 What the operator relies on cannot be overridden by accident")
+@DisplayName("E7 settings that the operator needs cannot be overridden by accident")
 class E07OverridesTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
     private static final String VARIABLES = """
@@ -26,7 +26,8 @@ class E07OverridesTest {
             """;
 
     @Test
-    @DisplayName("E7 envFrom with cluster.name: the node does not start and says why, and starts when it is taken out")
+    @DisplayName("E7 envFrom with cluster.name: the node does not start and Stalled explains why; it starts when the"
+            + " variable is removed")
     void envFrom(TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("e7");
         namespace.apply(VARIABLES.formatted(", cluster.name: docker-cluster"));

@@ -22,17 +22,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A restore leaves nothing half done. */
+/** A deleted or partial restore leaves no index in an intermediate state. */
 @EndToEnd
 @DisplayName("E10 restores")
 class E10RestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration PROMISED = Duration.ofSeconds(30);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
     private static final String RENAMED = "rename: {pattern: (.+), replacement: %s-$1}\n";
 
     @Test
-    @DisplayName("E10 restores: deleted in the foreground, a Restore puts settings back; partial snapshots are"
-            + " restored")
+    @DisplayName("E10 restores: a Restore that is deleted in the foreground resets the index settings; partial"
+            + " snapshots are restored")
     void nothingIsLeftHalfDone(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("e10");
@@ -52,7 +52,7 @@ class E10RestoreTest {
         partial(resources, api);
     }
 
-    /** As Argo CD deletes: what a resource owns goes first. */
+    /** Uses foreground deletion, as Argo CD does: owned objects are deleted before their owner. */
     private static void deletedInTheForeground(TestNamespace namespace, Resources resources, Elastic api) {
         resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\n");
         resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
@@ -67,13 +67,14 @@ class E10RestoreTest {
                 .withName("pruned")
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
-        Waiting.until("Restore gone", PROMISED, () -> resources.state(Restore.class, "pruned", ""), () -> resources
-                .find(Restore.class, "pruned")
-                .isEmpty());
+        Waiting.until(
+                "Restore gone", DELETION_TIMEOUT, () -> resources.state(Restore.class, "pruned", ""), () -> resources
+                        .find(Restore.class, "pruned")
+                        .isEmpty());
         assertThat(settings(api, "copy-logs")).isEqualTo("1 null");
     }
 
-    /** One of two shards has no node, so that the snapshot lacks it. */
+    /** One of two shards is unassigned, so the snapshot does not contain it. */
     private static void partial(Resources resources, Elastic api) {
         api.index("whole", 100);
         api.send("PUT", "/half?wait_for_active_shards=0", """
@@ -82,7 +83,7 @@ class E10RestoreTest {
         String documents = IntStream.range(0, 20)
                 .mapToObj(i -> "{\"index\":{\"_id\":\"" + i + "\"}}\n{\"n\":" + i + "}\n")
                 .collect(Collectors.joining());
-        api.send("POST", "/half/_bulk?timeout=1s&refresh=true", documents); // those of one shard fail
+        api.send("POST", "/half/_bulk?timeout=1s&refresh=true", documents); // the documents for one shard fail
         resources.apply("Snapshot", "partial", """
                 repositoryRef: {name: backups}
                 indices: [half, whole]

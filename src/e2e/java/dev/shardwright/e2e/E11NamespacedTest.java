@@ -14,21 +14,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** An operator that works in its own namespace alone. */
+/** An operator that watches only its own namespace. */
 @EndToEnd
 @Isolated("stops the operator")
-@DisplayName("E11 rights")
+@DisplayName("E11 permissions")
 @Tag("full")
 class E11NamespacedTest {
     @Test
-    @DisplayName("E11 rights: an operator of one namespace, without any ClusterRole, runs a green cluster")
+    @DisplayName("E11 permissions: an operator for one namespace, without any ClusterRole, runs a green cluster")
     void oneNamespace(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         String manifests = Command.run("kubectl", "kustomize", "deploy/namespaced")
                 .replaceAll("image: ghcr.io/shardwright/.*", "image: " + operator.image());
         assertThat(manifests).doesNotContain("ClusterRole");
         TestNamespace namespace = namespaces.open("e11");
-        operator.scale(0); // it watches all namespaces: no two operators for one cluster
+        operator.scale(0); // it watches all namespaces, and a cluster must not have two operators
         try {
             namespace.apply(manifests);
             Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();

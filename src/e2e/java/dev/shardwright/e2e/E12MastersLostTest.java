@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Masters whose volumes cannot elect one of them. */
+/** The master nodes cannot elect a master, because the volumes of a quorum are missing. */
 @EndToEnd
 @Tag("full")
 @DisplayName("E12 masters lost")
@@ -45,7 +45,7 @@ class E12MastersLostTest {
     }
 
     @Test
-    @DisplayName("E12 two of three masters lose their volumes: Stalled names them, and the new ones get no identity")
+    @DisplayName("E12 two of three masters lose their volumes: Stalled names them, new volumes get no cluster UUID")
     void majorityLost(TestNamespaces namespaces) {
         Cluster cluster = namespaces.open("e12-lost").apply(THREE).awaitGreen();
         List<String> lost = List.of("mixed-node-1", "mixed-node-2");

@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.certificates.CertificateInfo;
@@ -23,23 +23,23 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What companies ask of every cluster, and what people bring from other charts. */
+/** Manifests with typical company requirements, and with parts that users copy from other charts. */
 @EndToEnd
-@DisplayName("F1 manifests that people bring")
+@DisplayName("F1 typical user manifests")
 @Tag("full")
 class F01CompanyPoliciesTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
     private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
     private static final String IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:9.5.3";
-    private static final Duration TRIAL = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     @BeforeEach
     void ready(Operator operator) {
         operator.awaitReady();
     }
 
-    /** The helper ends at once when its pod is deleted: a plain sleep would use up the grace period. */
-    private static ClusterManifest withHelper(ClusterManifest manifest, String image, String elasticsearch) {
+    /** The sidecar exits at once when its pod is deleted. A plain sleep would use up the grace period. */
+    private static ClusterManifest withSidecar(ClusterManifest manifest, String image, String elasticsearch) {
         return manifest.putInPool(
                 "node",
                 "podTemplate",
@@ -52,8 +52,8 @@ class F01CompanyPoliciesTest {
     }
 
     @Test
-    @DisplayName("F1 U4 a wrong key in the container elasticsearch beside a running helper: corrected -> green")
-    void wrongKeyBesideAHelper(TestNamespaces namespaces) {
+    @DisplayName("F1 U4 a wrong Secret key in the container elasticsearch while a sidecar runs: corrected -> green")
+    void wrongKeyWithRunningSidecar(TestNamespaces namespaces) {
         var namespace = namespaces.open("f1-u4a");
         namespace.apply("""
                 apiVersion: v1
@@ -61,29 +61,29 @@ class F01CompanyPoliciesTest {
                 metadata: {name: ldap}
                 stringData: {password: x}
                 """);
-        Cluster cluster = namespace.apply(withHelper(SINGLE, IMAGE, password("pasword")));
-        cluster.awaitPlan("the wrong key", TRIAL, p -> "Failing".equals(p.state()));
+        Cluster cluster = namespace.apply(withSidecar(SINGLE, IMAGE, password("pasword")));
+        cluster.awaitPlan("the wrong key", TIMEOUT, p -> "Failing".equals(p.state()));
 
-        namespace.apply(withHelper(SINGLE, IMAGE, password("password")));
+        namespace.apply(withSidecar(SINGLE, IMAGE, password("password")));
 
         cluster.awaitGreen();
     }
 
     @Test
-    @DisplayName("F1 U4 a helper without an image: the cluster is seen, and the corrected spec is rolled out")
-    void helperWithoutImage(TestNamespaces namespaces) {
-        Cluster cluster = namespaces.open("f1-u4b").apply(withHelper(SINGLE, "registry.invalid/help:1", ""));
-        cluster.awaitPlan("the helper", TRIAL, p -> "Unready".equals(p.state()));
+    @DisplayName("F1 U4 a sidecar whose image is missing: Stalled names it, and the corrected spec is rolled out")
+    void sidecarWithoutImage(TestNamespaces namespaces) {
+        Cluster cluster = namespaces.open("f1-u4b").apply(withSidecar(SINGLE, "registry.invalid/help:1", ""));
+        cluster.awaitPlan("the unready sidecar", TIMEOUT, p -> "Unready".equals(p.state()));
         assertThat(cluster.condition("Stalled"))
                 .hasValueSatisfying(c -> assertThat(c.getMessage()).contains("container help"));
 
-        cluster.namespace().apply(withHelper(SINGLE, IMAGE, ""));
+        cluster.namespace().apply(withSidecar(SINGLE, IMAGE, ""));
 
         cluster.awaitGreen();
     }
 
     @Test
-    @DisplayName("F1 U5 a hot pool of 3 shrinks to 2 although its index is tied to an attribute of one's own")
+    @DisplayName("F1 U5 a hot pool of 3 shrinks to 2 although its index requires a custom node attribute")
     void hotPoolShrinks(TestNamespaces namespaces) {
         String pool = MIXED.pools().get(0).get("name").asText();
         ClusterManifest hot = MIXED.putInPool(pool, "config", "{node.attr.temp: hot}");
@@ -95,13 +95,14 @@ class F01CompanyPoliciesTest {
                         "{\"settings\":{\"number_of_replicas\":1,\"index.routing.allocation.require.temp\":\"hot\"}}");
         cluster.elastic().index("hot", 50);
 
-        carryOut(cluster, Changes.replicas(hot, pool, 2), A_FEW_NODES);
+        applyAndWait(cluster, Changes.replicas(hot, pool, 2), A_FEW_NODES);
 
         assertThat(cluster.elastic().count("hot")).isEqualTo(50);
     }
 
     @Test
-    @DisplayName("F1 U10 U19 new labels and names of the certificate reach a running cluster without a restart")
+    @DisplayName("F1 U10 U19 new labels and subject alternative names are applied to a running cluster without a"
+            + " restart")
     void labelsAndNames(TestNamespaces namespaces) {
         Cluster cluster = namespaces.open("f1-u19").apply(SINGLE).awaitGreen();
         Map<String, String> before = cluster.incarnations();
@@ -112,14 +113,14 @@ class F01CompanyPoliciesTest {
 
         Waiting.until(
                 "the certificate loaded",
-                TRIAL,
+                TIMEOUT,
                 cluster::progress,
                 () -> certificate(cluster).dnsNames().contains("search.example.org")
                         && cluster.elastic()
                                 .get("/_ssl/certificates")
                                 .toString()
                                 .contains(certificate(cluster).serial()));
-        Waiting.until("labels", TRIAL, cluster::progress, () -> Stream.<HasMetadata>concat(
+        Waiting.until("labels", TIMEOUT, cluster::progress, () -> Stream.<HasMetadata>concat(
                         cluster.pods().stream(), cluster.claims().stream())
                 .allMatch(o -> "search".equals(o.getMetadata().getLabels().get("team"))));
         assertThat(cluster.incarnations()).isEqualTo(before);

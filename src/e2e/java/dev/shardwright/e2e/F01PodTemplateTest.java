@@ -11,15 +11,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A manifest as people bring it from other operators: what only pods can show. */
+/** A manifest that was written for another operator. Tests the parts that need running pods. */
 @EndToEnd
-@DisplayName("F1 podTemplate means what it says")
+@DisplayName("F1 podTemplate is applied as written")
 class F01PodTemplateTest {
     private static final String HOME = "/usr/share/elasticsearch";
     /** The test image has this plugin. */
-    private static final String IN_THE_IMAGE = "shardwright-test-s3";
+    private static final String INSTALLED_PLUGIN = "shardwright-test-s3";
 
-    private static final ClusterManifest BROUGHT = ClusterManifest.load("single")
+    private static final ClusterManifest FROM_OTHER_OPERATOR = ClusterManifest.load("single")
             .with(c -> c.pool("node").remove("resources"))
             .putInPool("node", "podTemplate", """
                     spec:
@@ -34,17 +34,18 @@ class F01PodTemplateTest {
 
     @Test
     @DisplayName("F1 U7, U8 unknown plugin: the status names it; corrected: a green node with the plugins of the image")
-    void broughtManifest(TestNamespaces namespaces) {
+    void manifestFromOtherOperator(TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("f1");
-        Cluster cluster = namespace.apply(BROUGHT.put("/plugins", "[" + IN_THE_IMAGE + ", no-such-plugin]"));
+        Cluster cluster =
+                namespace.apply(FROM_OTHER_OPERATOR.put("/plugins", "[" + INSTALLED_PLUGIN + ", no-such-plugin]"));
 
         assertThat(cluster.await("Stalled", "True", Duration.ofMinutes(4)).getMessage())
                 .contains("plugin no-such-plugin could not be installed", "spec.plugins");
 
-        namespace.apply(BROUGHT.put("/plugins", "[" + IN_THE_IMAGE + "]"));
+        namespace.apply(FROM_OTHER_OPERATOR.put("/plugins", "[" + INSTALLED_PLUGIN + "]"));
         cluster.awaitGreen();
         assertThat(cluster.elastic().get("/_cat/plugins?format=json").toString())
-                .contains(IN_THE_IMAGE);
+                .contains(INSTALLED_PLUGIN);
         assertThat(cluster.file("single-node-0", HOME + "/config/jvm.options.d/heap.options"))
                 .contains("-Xmx512m");
     }

@@ -2,7 +2,7 @@ package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
-import static dev.shardwright.e2e.Changes.carryOut;
+import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Elasticsearch 9 does not start with an index that 7.17 created. The operator finds this out before the first node does. */
+/** Elasticsearch 9 does not start with an index that 7.17 created. The operator detects this before any restart. */
 @EndToEnd
 @DisplayName("F4 check before an upgrade")
 @Tag("full")
@@ -34,24 +34,23 @@ class F04UpgradeCheckTest {
     private static final String ANCIENT = "ancient";
     private static final int DOCUMENTS = 100;
     private static final Duration SOON = Duration.ofMinutes(2);
-    private static final Duration STANDING = Duration.ofSeconds(20);
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(20);
 
     @Test
-    @DisplayName(
-            "F4 7.17 -> 8.19 -> 9.5: an old index holds the upgrade before any node is touched, the message says the way"
-                    + " out, 0 documents lost")
+    @DisplayName("F4 7.17 -> 8.19 -> 9.5: an old index blocks the upgrade before any node restarts, the message"
+            + " explains the fix, 0 documents lost")
     void fromTheOldestToTheNewest(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
         Cluster cluster = namespaces.open("f4").apply(at(OLDEST)).awaitGreen();
         cluster.elastic().index(ANCIENT, DOCUMENTS);
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("early"))) {
-            carryOut(cluster, at(BETWEEN), EVERY_NODE);
+            applyAndWait(cluster, at(BETWEEN), EVERY_NODE);
             monitor.finishAndVerify(figures, "upgrade-7-to-8").neverRed().neverDown(1, podNames(cluster));
         }
 
-        aRequestedCheckNamesWhatIsInTheWay(cluster);
-        theUpgradeIsHeld(cluster);
-        withoutTheCheckTheFirstNodeSaysItAndTheWayBackIsOpen(cluster);
+        requestedCheckNamesBlockingIndices(cluster);
+        upgradeIsBlocked(cluster);
+        withoutCheckFirstNodeFailsAndRevertWorks(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("late"))) {
             cluster.namespace().apply(at(NEWEST));
@@ -70,7 +69,7 @@ class F04UpgradeCheckTest {
         return MIXED.put("/version", '"' + version + '"');
     }
 
-    private static void aRequestedCheckNamesWhatIsInTheWay(Cluster cluster) {
+    private static void requestedCheckNamesBlockingIndices(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
         cluster.namespace().apply(at(BETWEEN).put("/update", "{check: " + NEWEST + "}"));
         Condition found = cluster.await("Upgradeable", "False", SOON);
@@ -79,26 +78,30 @@ class F04UpgradeCheckTest {
         assertThat(cluster.incarnations()).isEqualTo(before);
     }
 
-    private static void theUpgradeIsHeld(Cluster cluster) {
+    private static void upgradeIsBlocked(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
         cluster.namespace().apply(at(NEWEST));
         Condition stalled = cluster.await("Stalled", "True", SOON);
         assertThat(stalled.getReason()).isEqualTo("UpgradeBlocked");
         assertThat(stalled.getMessage()).contains(NEWEST, ANCIENT, "PUT /<index>/_block/write");
-        Waiting.during("no pod is touched", STANDING, cluster::progress, () -> cluster.incarnations()
+        Waiting.during("no pod restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()
                 .equals(before));
         assertThat(cluster.statefulSets())
                 .allMatch(set -> set.getSpec().getTemplate().getSpec().getContainers().stream()
                         .noneMatch(container -> container.getImage().endsWith(NEWEST)));
     }
 
-    private static void withoutTheCheckTheFirstNodeSaysItAndTheWayBackIsOpen(Cluster cluster) {
+    private static void withoutCheckFirstNodeFailsAndRevertWorks(Cluster cluster) {
         cluster.namespace().apply(at(NEWEST).put("/update", "{ignoreRules: [UpgradeBlocked]}"));
         Waiting.until("the node's own error", A_FEW_NODES, cluster::progress, () -> cluster.condition("Stalled")
                 .filter(c -> c.getReason().equals("NodesFailing"))
                 .filter(c -> c.getMessage().contains("must be marked as read-only"))
                 .isPresent());
-        Waiting.during("it stays known between two crashes", STANDING, cluster::progress, () -> cluster.is("Stalled"));
-        carryOut(cluster, at(BETWEEN), A_FEW_NODES);
+        Waiting.during(
+                "Stalled stays true between two crashes",
+                STABLE_PERIOD,
+                cluster::progress,
+                () -> cluster.is("Stalled"));
+        applyAndWait(cluster, at(BETWEEN), A_FEW_NODES);
     }
 }

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The guide docs/migrate-from-amazon.md, from its first command to its last, against a domain that checks signatures. Only
- * OpenSearch can read its snapshots, so the target is another OpenSearch.
+ * Runs all commands of docs/migrate-from-amazon.md against a domain that checks signatures. Only OpenSearch can read
+ * its snapshots, so the target is another OpenSearch.
  */
 @EndToEnd
 @DisplayName("F5 Amazon")
@@ -52,7 +52,7 @@ class F05AmazonTest {
         assertThat(resources
                         .await(SnapshotRepository.class, "source", "Ready", "Unknown", "Unauthorized", SOON)
                         .getMessage())
-                .as("U3: a password cannot pass a role on")
+                .as("U3: a user with a password cannot pass an IAM role")
                 .contains("iam:PassRole", "accessKeyId");
 
         here.client().secrets().inNamespace(here.name()).withName("domain-keys").delete();

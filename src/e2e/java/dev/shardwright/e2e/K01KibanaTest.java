@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Kibana beside a cluster: it starts when Elasticsearch answers, keeps its keys, and explains mistakes. */
+/** Kibana starts when Elasticsearch is ready, keeps its encryption keys, and reports invalid specs. */
 @EndToEnd
 @DisplayName("K1 Kibana")
 class K01KibanaTest {
@@ -39,7 +39,7 @@ class K01KibanaTest {
         kibana = new KibanaResource(cluster, "logs");
         namespace.apply(SINGLE.yaml() + "\n---\n" + kibana.manifest());
         first = kibana.await("Ready", "False", "WaitingForCluster");
-        Console.say("  " + first.getMessage());
+        Console.print("  " + first.getMessage());
         cluster.awaitGreen();
         kibana.awaitReady();
     }
@@ -52,7 +52,7 @@ class K01KibanaTest {
         assertThat(kibana.condition("Ready").getLastTransitionTime())
                 .isGreaterThanOrEqualTo(cluster.condition("Ready").orElseThrow().getLastTransitionTime());
         assertThat(kibana.version()).contains(SINGLE.spec().path("version").asText());
-        assertThat(kibana.ask("GET", "/api/status", "")
+        assertThat(kibana.send("GET", "/api/status", "")
                         .at("/status/overall/level")
                         .asText())
                 .isEqualTo("available");
@@ -74,7 +74,7 @@ class K01KibanaTest {
     }
 
     @ParameterizedTest(name = "K5 {0}: {1}")
-    @DisplayName("K5 explained, the running pod stays, and the fix is taken:")
+    @DisplayName("K5 explained, the running pod stays, and the corrected spec is accepted:")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -87,7 +87,7 @@ class K01KibanaTest {
 
         Condition stalled = kibana.apply(mistake).await("Stalled", "True", reason);
 
-        Console.say("  " + stalled.getMessage());
+        Console.print("  " + stalled.getMessage());
         assertThat(stalled.getMessage()).contains(words);
         assertThat(kibana.is("Ready", "True")).isTrue();
         kibana.apply().awaitReady();
@@ -95,7 +95,7 @@ class K01KibanaTest {
     }
 
     @Test
-    @DisplayName("K5 a cluster that does not exist: named, and no pod starts")
+    @DisplayName("K5 a cluster that does not exist: the condition names it, and no pod starts")
     void clusterMissing() {
         KibanaResource lost = new KibanaResource(cluster.namespace().cluster("no-such-cluster"), "lost").apply();
 

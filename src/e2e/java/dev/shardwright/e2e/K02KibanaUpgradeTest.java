@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A new major version of the cluster, and Kibana after it. */
+/** Upgrades a cluster to a new major version. Kibana is upgraded afterwards. */
 @EndToEnd
 @DisplayName("K2 upgrade of a cluster with Kibana")
 @Tag("full")
@@ -46,7 +46,7 @@ class K02KibanaUpgradeTest {
         assertThat(kibana.runsConnector(connector)).isTrue();
         String elasticsearch = created(cluster.pods()).getLast();
         assertThat(created(kibana.pods())).hasSize(2).allMatch(pod -> pod.compareTo(elasticsearch) > 0);
-        // One that is too new for Elasticsearch, or too old for the saved objects, ends or never becomes ready.
+        // A Kibana that is too new for Elasticsearch, or too old for the saved objects, exits or never becomes ready.
         assertThat(kibana.incarnations().values()).containsOnly(0);
     }
 

@@ -77,20 +77,20 @@ class K04KibanaDisturbedTest {
         });
         kibana.awaitReady();
 
-        KibanaResource.Requested requested = kibana.endRequests();
-        Console.say("  " + requested.requests() + " requests");
+        KibanaResource.RequestResults requested = kibana.endRequests();
+        Console.print("  " + requested.requests() + " requests");
         assertThat(requested.failures()).isEmpty();
         assertThat(requested.requests()).isGreaterThan(100);
         assertThat(kibana.runsConnector(kibana.createConnector())).isTrue();
     }
 
     @Test
-    @DisplayName("K6 Elasticsearch gone and back: the condition says so, and Kibana is not restarted")
+    @DisplayName("K6 Elasticsearch stopped and started again: the condition reports it, and Kibana is not restarted")
     void withoutElasticsearch() {
         Map<String, Integer> before = kibana.awaitReady().incarnations();
 
         cluster.namespace().apply(SINGLE.put("/hibernate", "true"));
-        Console.say("  "
+        Console.print("  "
                 + kibana.await("Ready", "False", "ElasticsearchUnavailable").getMessage());
         cluster.namespace().apply(SINGLE);
         cluster.awaitGreen();

@@ -8,7 +8,7 @@ import dev.shardwright.e2e.harness.LogStack;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 
-/** Long faults of a log stack. Each returns when the stack has what it needs again, but not yet all lines. */
+/** Long faults of a log stack. Each method returns when the fault has ended. Lines can still arrive later. */
 final class LogFaults {
     private static final Duration SOON = Duration.ofMinutes(3);
     /** More than the 10 MiB after which the kubelet begins a new file. */
@@ -22,9 +22,9 @@ final class LogFaults {
         this.elasticsearch = stack.elasticsearch();
     }
 
-    /** No node of Elasticsearch runs for that long. */
-    void elasticsearchAway(Duration time) {
-        Console.say("  Elasticsearch away for " + time.toSeconds() + " s");
+    /** Stops all Elasticsearch nodes for this time. */
+    void elasticsearchOutage(Duration time) {
+        Console.print("  Elasticsearch stopped for " + time.toSeconds() + " s");
         stack.patchElasticsearch("{\"hibernate\": true}");
         Waiting.until("no node of Elasticsearch", SOON, elasticsearch::progress, () -> elasticsearch
                 .pods()
@@ -34,17 +34,17 @@ final class LogFaults {
         elasticsearch.awaitGreen();
     }
 
-    /** All nodes are replaced, one after the other. */
+    /** Upgrades Elasticsearch with a rolling restart. */
     void upgrade(String version) {
-        Console.say("  upgrade to " + version);
+        Console.print("  upgrade to " + version);
         stack.patchElasticsearch("{\"version\": \"" + version + "\"}");
         elasticsearch.awaitSettled(Changes.EVERY_NODE);
-        Console.say("  upgraded to " + version);
+        Console.print("  upgraded to " + version);
     }
 
-    /** Elasticsearch regards its disks as full, and blocks writes to all indices on them. */
+    /** Lowers the disk watermarks for this time, so that Elasticsearch blocks writes. */
     void disksFull(Duration time) {
-        Console.say("  disks full for " + time.toSeconds() + " s");
+        Console.print("  disks full for " + time.toSeconds() + " s");
         watermarks("1%");
         Waiting.until("writes blocked", SOON, elasticsearch::progress, this::isBlocked);
         pause(time);
@@ -67,9 +67,9 @@ final class LogFaults {
                 .isEmpty();
     }
 
-    /** All brokers die at once, and none runs for that long. */
-    void bufferAway(Duration time) {
-        Console.say("  Kafka away for " + time.toSeconds() + " s");
+    /** Kills all Kafka brokers at once, and keeps them stopped for this time. */
+    void kafkaOutage(Duration time) {
+        Console.print("  Kafka stopped for " + time.toSeconds() + " s");
         stack.pods("buffer").forEach(stack::kill);
         stack.kubectl("scale", "statefulset", "kafka", "--replicas=0");
         pause(time);
@@ -77,14 +77,14 @@ final class LogFaults {
         stack.awaitRollout("statefulset/kafka");
     }
 
-    /** The programs that read log files are away while the kubelet begins a new file. */
+    /** Stops the programs that read log files while the kubelet rotates the log file. */
     void logRotatedUnread(LogSource source) {
-        Console.say("  log files rotated while nobody reads them");
+        Console.print("  log files rotated while their readers are stopped");
         String selector = "{\"spec\": {\"template\": {\"spec\": {\"nodeSelector\": {\"away\": %s}}}}}";
         stack.kubectl("patch", "daemonset", "container-logs", "-p", selector.formatted("\"yes\""));
-        Waiting.until("nobody reads logs", SOON, () -> "", () -> stack.pods("container-logs")
+        Waiting.until("the log readers to stop", SOON, () -> "", () -> stack.pods("container-logs")
                 .isEmpty());
-        // Twice, for the kubelet compresses a file when the next one is full.
+        // Rotate twice, because the kubelet compresses a file when the next one is full.
         for (int i = 0; i < 2; i++) {
             int first = source.firstOfLogFile();
             source.burst(LINES_OF_A_FILE);
@@ -95,7 +95,7 @@ final class LogFaults {
         stack.awaitRollout("daemonset/container-logs");
     }
 
-    /** For faults that last, and have no end of their own to wait for. */
+    /** Waits for a fixed time, for faults that have no end condition. */
     static void pause(Duration time) {
         Waiting.during("a fault", time, () -> "", () -> true);
     }

@@ -1,7 +1,7 @@
 package dev.shardwright.e2e;
 
 import dev.shardwright.e2e.harness.LogSource;
-import dev.shardwright.e2e.harness.LogSource.Way;
+import dev.shardwright.e2e.harness.LogSource.Transport;
 import dev.shardwright.e2e.harness.LogStack;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Short faults, each with lines of its own. The result is the number of lines of each source that must be stored. */
+/** Short faults, each with its own log source. Each returns how many lines of each source must be stored. */
 enum LogTrial {
     A_LINE_OF_TWO_MEGABYTES {
         @Override
@@ -38,7 +38,7 @@ enum LogTrial {
             return sent(stack, 1, name -> event(name + "-".repeat(600), TODAY, name));
         }
     },
-    /** Kafka must accept it: Filebeat sends no other line before. */
+    /** Kafka must accept this line, because Filebeat sends no later line until it does. */
     A_CLOCK_THAT_IS_HOURS_FAST {
         @Override
         Map<String, Integer> run(LogStack stack) {
@@ -51,14 +51,14 @@ enum LogTrial {
     A_FIELD_OF_ANOTHER_TYPE {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.namespace(), Way.HTTP, 100);
+            LogSource source = LogSource.start(stack.namespace(), Transport.HTTP, 100);
             return stopped(source);
         }
     },
     A_FEW_SHORT_LINES {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            return stopped(LogSource.start(stack.namespace(), Way.SHORT_CONSOLE, 1));
+            return stopped(LogSource.start(stack.namespace(), Transport.SHORT_CONSOLE, 1));
         }
     },
     PODS_DELETED_SOON {
@@ -66,7 +66,7 @@ enum LogTrial {
         Map<String, Integer> run(LogStack stack) {
             Map<String, Integer> printed = new HashMap<>();
             for (int i = 0; i < 4; i++) {
-                LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 10);
+                LogSource source = LogSource.start(stack.namespace(), Transport.CONSOLE, 10);
                 printed.put(source.name(), source.accepted());
                 LogFaults.pause(Duration.ofSeconds(1));
                 source.delete();
@@ -77,7 +77,7 @@ enum LogTrial {
     ROTATED_LOG_FILES {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 10);
+            LogSource source = LogSource.start(stack.namespace(), Transport.CONSOLE, 10);
             new LogFaults(stack).logRotatedUnread(source);
             return stopped(source);
         }
@@ -99,26 +99,26 @@ enum LogTrial {
     ALL_BROKERS_AWAY {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.namespace(), Way.SYSLOG, 10);
-            new LogFaults(stack).bufferAway(Duration.ofSeconds(45));
+            LogSource source = LogSource.start(stack.namespace(), Transport.SYSLOG, 10);
+            new LogFaults(stack).kafkaOutage(Duration.ofSeconds(45));
             return stopped(source);
         }
     },
     /**
-     * One broker accepts lines that the others cannot copy. Then it hangs, and the others go on without it. The lines are
-     * printed, because programs that use HTTP repeat a request that takes so long.
+     * One broker accepts lines that the others cannot copy. Then it hangs, and the others continue without it. The
+     * source prints its lines, because an HTTP source would repeat such a slow request.
      */
     A_BROKER_AHEAD_OF_THE_OTHERS {
         @Override
         Map<String, Integer> run(LogStack stack) {
-            LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 50);
+            LogSource source = LogSource.start(stack.namespace(), Transport.CONSOLE, 50);
             List<Pod> others = new ArrayList<>(stack.pods("buffer"));
             Pod ahead = others.removeFirst();
             others.forEach(b -> stack.signal(b, "STOP"));
             LogFaults.pause(Duration.ofSeconds(5));
             stack.signal(ahead, "STOP");
             others.forEach(b -> stack.signal(b, "CONT"));
-            // Longer than the nine seconds after which Kafka gives up a broker.
+            // Longer than the nine seconds after which Kafka considers a broker dead.
             LogFaults.pause(Duration.ofSeconds(25));
             stack.signal(ahead, "CONT");
             return stopped(source);
@@ -129,9 +129,9 @@ enum LogTrial {
 
     abstract Map<String, Integer> run(LogStack stack);
 
-    /** Kafka hangs: it has received lines, and has not confirmed them. */
+    /** Ends the log readers while Kafka hangs, so that some lines are sent but not confirmed. */
     private static Map<String, Integer> readersEnd(LogStack stack, Runnable end) {
-        LogSource source = LogSource.start(stack.namespace(), Way.CONSOLE, 50);
+        LogSource source = LogSource.start(stack.namespace(), Transport.CONSOLE, 50);
         List<Pod> brokers = stack.pods("buffer");
         brokers.forEach(b -> stack.signal(b, "STOP"));
         LogFaults.pause(Duration.ofSeconds(5));
@@ -145,9 +145,9 @@ enum LogTrial {
         return Map.of(source.name(), source.stop());
     }
 
-    /** Sends an event so many times, whatever the answers are. Its name is that of a source with one line. */
+    /** Sends an event this number of times, even if it is rejected. It counts as a source with one line. */
     private static Map<String, Integer> sent(LogStack stack, int times, UnaryOperator<String> event) {
-        LogSource sender = LogSource.start(stack.namespace(), Way.SHORT_CONSOLE, 1);
+        LogSource sender = LogSource.start(stack.namespace(), Transport.SHORT_CONSOLE, 1);
         String name = "event-of-" + sender.name();
         int accepted = 0;
         for (int i = 0; i < times; i++) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboards with a real Prometheus and a real Elasticsearch. AlertsTest has the alerts. */
+/** Tests the dashboards with a real Prometheus and a real Elasticsearch. AlertsTest tests the alerts. */
 @EndToEnd
 @DisplayName("O1 monitoring")
 @Tag("full")

@@ -59,7 +59,7 @@ class O03KubectlPluginTest {
     }
 
     @Test
-    @DisplayName("O3 report: logs of the nodes and of the operator are in it, and no value of a Secret")
+    @DisplayName("O3 report: it contains the logs of the nodes and of the operator, and no value of a Secret")
     void report(SharedCluster shared) throws Exception {
         Cluster cluster = shared.green();
         Process report = start(cluster, "report", cluster.name());
@@ -106,7 +106,7 @@ class O03KubectlPluginTest {
                 .get(key));
     }
 
-    /** Passwords, hashes, and one line of each private key, as they are and in base64. */
+    /** Passwords, hashes and private keys: each value in base64, and each of its lines as plain text. */
     private static List<String> secretValues(Cluster cluster) {
         return cluster
                 .namespace()

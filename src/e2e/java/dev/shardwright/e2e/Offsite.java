@@ -10,32 +10,32 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A cluster that the operator does not run, and an S3 server with a bucket "backups" that can be broken for a while. */
+/** An external cluster, and an S3 server with the bucket "backups". Tests can break the server temporarily. */
 record Offsite(TestNamespace namespace, S3Server s3, String url, Elastic api, Resources resources) {
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    /** Puts both into the namespace, and waits for them. */
+    /** Deploys both in the namespace and waits until they are ready. */
     static Offsite in(TestNamespace namespace) {
         S3Server s3 = S3Server.deploy(namespace).bucket("backups");
         OpenSearch cluster = OpenSearch.deploy(namespace, s3);
         return new Offsite(namespace, s3, cluster.url(), cluster.api(), new Resources(namespace));
     }
 
-    /** Breaks the S3 server. Whatever comes of it, afterwards it is as it was. */
-    void whileBroken(Consumer<S3Server> harm, Runnable body) {
+    /** Breaks the S3 server, runs the body, and repairs the server even if the body fails. */
+    void whileBroken(Consumer<S3Server> fault, Runnable body) {
         S3Keys good = s3.keys();
         try {
-            harm.accept(s3);
+            fault.accept(s3);
             body.run();
         } finally {
-            s3.take(good);
+            s3.useKeys(good);
         }
     }
 
     /**
-     * Applies a repository that goes with its resource.
+     * Applies a SnapshotRepository that is deregistered when the resource is deleted.
      *
-     * @param more further fields of s3, each after a comma
+     * @param more more fields of s3, each with a leading comma
      */
     void repository(String name, String bucket, String path, String more) {
         resources.apply("SnapshotRepository", name, """
@@ -46,7 +46,7 @@ record Offsite(TestNamespace namespace, S3Server s3, String url, Elastic api, Re
                 """.formatted(url, bucket, path, more));
     }
 
-    /** Makes the repository "slow", which takes its time for each byte. */
+    /** Creates the repository "slow", which throttles snapshots and restores. */
     void slow(String path, boolean readOnly) {
         resources.apply("SnapshotRepository", "slow", """
                 external: {url: "%s", flavor: OpenSearch}

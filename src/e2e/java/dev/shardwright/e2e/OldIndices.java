@@ -23,12 +23,12 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
     static final Duration SOON = Duration.ofMinutes(4);
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu.MM.dd");
 
-    /** The name of an index of that day. */
+    /** The name of the index for that day. */
     static String name(int daysAgo) {
         return "app-" + LocalDate.now(ZoneOffset.UTC).minusDays(daysAgo).format(DATE);
     }
 
-    /** An index of that day with this number of segments. */
+    /** Creates the index for that day, with this number of segments. */
     String create(int daysAgo, int segments, int documentsEach) {
         String index = name(daysAgo);
         api.send(
@@ -86,7 +86,7 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
                 () -> Optional.ofNullable(status()).filter(wanted).isPresent());
     }
 
-    /** Its state: open or close; empty if it does not exist. */
+    /** The state of the index: open or close. Empty if it does not exist. */
     String state(String index) {
         return api.get("/_cluster/state/metadata?filter_path=metadata.indices.*.state")
                 .path("metadata")
@@ -102,7 +102,7 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
                 .asLong(-1);
     }
 
-    /** Milliseconds for some searches that no cache answers. */
+    /** The milliseconds for 100 searches without the request cache. */
     double searchTime(String index) {
         long start = System.nanoTime();
         for (int i = 0; i < 100; i++) {

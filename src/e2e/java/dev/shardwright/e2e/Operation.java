@@ -12,16 +12,16 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * A change of a running cluster, and how one sees that it is half done.
+ * A change of a running cluster, and a check for whether it is in progress.
  *
- * @param middle whether it is, given the cluster and its pods as they were before
+ * @param inProgress tests the cluster against the incarnations of its pods before the change
  */
-record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<String, String>> middle) {
+record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<String, String>> inProgress) {
     static final ClusterManifest START = replicas(ClusterManifest.load("five"), "data", 3);
 
     private static final String MISSING_VERSION = "9.5.99";
 
-    /** The one that leaves most behind if it is forgotten half-way: a filter, shards on the wrong nodes. */
+    /** The operation that leaves the most behind if it is abandoned: an allocation filter and moved shards. */
     static Stream<Operation> everyday() {
         return Stream.of(new Operation("a data node removed", replicas(START, "data", 2), Operation::removing));
     }
@@ -41,14 +41,14 @@ record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<S
                 new Operation(
                         "an upgrade to a version without an image",
                         START.put("/version", MISSING_VERSION),
-                        (c, before) -> replaced(c, before) || told(c, MISSING_VERSION)),
+                        (c, before) -> replaced(c, before) || statusContains(c, MISSING_VERSION)),
                 new Operation(
                         "hibernation",
                         START.put("/hibernate", "true"),
                         (c, before) -> c.pods().size() < 6));
     }
 
-    /** A node is being drained or has lost its vote: Elasticsearch itself was changed for it. */
+    /** Whether a node is being drained, is excluded from voting, or is already removed. */
     private static boolean removing(Cluster cluster, Map<String, String> before) {
         Leftovers now = Leftovers.of(cluster);
         return cluster.pods().size() < before.size()
@@ -61,7 +61,7 @@ record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<S
                 .anyMatch(pod -> !pod.getValue().equals(before.get(pod.getKey())));
     }
 
-    private static boolean told(Cluster cluster, String word) {
+    private static boolean statusContains(Cluster cluster, String word) {
         return cluster.status().orElseThrow().toString().contains(word);
     }
 

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The command {@code plan} of the operator's jar, and the cluster that it plans. */
+/** Tests the command {@code plan} of the operator's jar, and the cluster that it generates. */
 @EndToEnd
 @DisplayName("P1 plan")
 class P01PlanTest {
-    /** One 5,000th of 100 GB a day on disks of 2 TB: the same five data nodes. */
+    /** 100 GB a day on disks of 2 TB, divided by 5,000. The result is the same: five data nodes. */
     private static final String DAILY_ANALYTICS = "--daily 20MB --retention 30d --node-disk 400MB --node-memory 1GB";
 
     @Test

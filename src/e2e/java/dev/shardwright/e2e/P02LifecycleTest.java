@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Indices whose dates lie in the past: one is merged, one is closed, one is deleted. */
+/** Indices with past dates: one is merged, one is closed, and one is deleted. */
 @EndToEnd
 @DisplayName("P2 index lifecycle")
 class P02LifecycleTest {
@@ -43,7 +43,7 @@ class P02LifecycleTest {
     @Test
     @Tag("full")
     @DisplayName(
-            "P2 index lifecycle on OpenSearch, which the operator does not run: searches are not slower after the merge")
+            "P2 index lifecycle on OpenSearch, which the operator does not run: searches take at most 1.5 times as long after the merge")
     void external(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("p2-os");

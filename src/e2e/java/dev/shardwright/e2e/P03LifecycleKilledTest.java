@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The operator is killed at random moments while it works through many old indices. */
+/** The operator is killed at random moments while it processes many old indices. */
 @EndToEnd
 @Isolated("kills the operator")
 @DisplayName("P3 index lifecycle, operator killed")

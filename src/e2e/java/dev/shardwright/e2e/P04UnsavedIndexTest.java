@@ -17,13 +17,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Indices that are old enough to be deleted, and not completely in a snapshot. */
+/** Indices that are old enough to be deleted, but that no snapshot contains completely. */
 @EndToEnd
-@DisplayName("P4 index that no snapshot has")
+@DisplayName("P4 index without a complete snapshot")
 @Tag("full")
 class P04UnsavedIndexTest {
     @Test
-    @DisplayName("P4 index that no snapshot has, or with fewer documents: it is kept, and the status says why")
+    @DisplayName("P4 index that is in no snapshot, or has more documents than its snapshot: it is kept, and the status"
+            + " explains why")
     void isKept(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("p4");

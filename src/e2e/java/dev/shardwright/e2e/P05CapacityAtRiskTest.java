@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A running cluster must have room for the shards of a lost node. The disks of a host cannot be filled: the watermark moves. */
+/**
+ * A running cluster must have room for the shards of a lost node. The test lowers the watermark, because it cannot fill
+ * the disks of the host.
+ */
 @EndToEnd
 @Isolated("restarts the operator")
 @Tag("full")
@@ -26,11 +29,11 @@ class P05CapacityAtRiskTest {
     private static final String INDEX = "{\"settings\":{\"number_of_shards\":3,\"number_of_replicas\":1}}";
 
     @Test
-    @DisplayName("P5 capacity at risk: appears when the disks are full, and goes when there is room again")
-    void appearsAndGoes(TestNamespaces namespaces, Operator operator) {
+    @DisplayName("P5 capacity at risk: appears when the disks are full, and disappears when there is room again")
+    void appearsAndDisappears(TestNamespaces namespaces, Operator operator) {
         Cluster cluster =
                 namespaces.open("p5").apply(ClusterManifest.load("mixed")).awaitGreen();
-        // Of a disk that the nodes share with other programs.
+        // Use a high watermark, because the nodes share their disk with other programs.
         cluster.elastic().send("PUT", "/_cluster/settings", watermarks(97));
         cluster.elastic().send("PUT", "/logs", INDEX);
         cluster.awaitGreen();
@@ -45,7 +48,7 @@ class P05CapacityAtRiskTest {
                 .contains("have reached the low disk watermark", "if a node of node is lost");
 
         cluster.elastic().send("PUT", "/_cluster/settings", watermarks(97));
-        Waiting.until("the condition to go", Duration.ofMinutes(8), cluster::progress, () -> cluster.condition(
+        Waiting.until("the condition to disappear", Duration.ofMinutes(8), cluster::progress, () -> cluster.condition(
                         "CapacityAtRisk")
                 .isEmpty());
         cluster.namespace().close();

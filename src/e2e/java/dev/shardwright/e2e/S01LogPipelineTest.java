@@ -7,7 +7,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.LogSource;
-import dev.shardwright.e2e.harness.LogSource.Way;
+import dev.shardwright.e2e.harness.LogSource.Transport;
 import dev.shardwright.e2e.harness.LogStack;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Repeatedly;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lines from many sources, while the programs between them and Elasticsearch are killed, and Elasticsearch is away. */
+/** Sends lines from many sources while the programs of the stack are killed and Elasticsearch is stopped. */
 @EndToEnd
 @DisplayName("S1 log stack")
 @Tag("full")
@@ -45,9 +45,9 @@ class S01LogPipelineTest {
     private final Random random = new Random(seed);
 
     @Test
-    @DisplayName("S1 log stack: every accepted line is stored exactly once, whatever fails on its way")
+    @DisplayName("S1 log stack: every accepted line is stored exactly once, whichever component fails")
     void everyLineOnce(TestNamespaces namespaces, Hosts hosts, Operator operator, Figures figures) {
-        Console.say("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
+        Console.print("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
         operator.awaitReady();
         LogStack stack = LogStack.in(namespaces, hosts);
         String version = stack.version();
@@ -59,21 +59,21 @@ class S01LogPipelineTest {
                         "output.elasticsearch:\n  allow_older_versions: true")
                 .apply();
         TestNamespace namespace = stack.namespace();
-        LogSource console = LogSource.start(namespace, Way.CONSOLE, 20);
+        LogSource console = LogSource.start(namespace, Transport.CONSOLE, 20);
         List<LogSource> confirmed = List.of(
                 console,
-                LogSource.start(namespace, Way.SHORT_CONSOLE, 5),
-                LogSource.start(namespace, Way.HTTP, 50),
-                LogSource.start(namespace, Way.HTTP, 3));
-        LogSource syslog = LogSource.start(namespace, Way.SYSLOG, 20);
+                LogSource.start(namespace, Transport.SHORT_CONSOLE, 5),
+                LogSource.start(namespace, Transport.HTTP, 50),
+                LogSource.start(namespace, Transport.HTTP, 3));
+        LogSource syslog = LogSource.start(namespace, Transport.SYSLOG, 20);
 
         LogFaults faults = new LogFaults(stack);
         List<Runnable> elasticsearch = shuffled(
-                () -> faults.elasticsearchAway(outage),
+                () -> faults.elasticsearchOutage(outage),
                 () -> faults.upgrade(version),
                 () -> faults.disksFull(Duration.ofSeconds(20)));
         List<Runnable> before =
-                shuffled(() -> faults.bufferAway(Duration.ofSeconds(60)), () -> faults.logRotatedUnread(console));
+                shuffled(() -> faults.kafkaOutage(Duration.ofSeconds(60)), () -> faults.logRotatedUnread(console));
         try (Repeatedly kills = Repeatedly.every("killer", BETWEEN_KILLS, () -> killOne(stack))) {
             CompletableFuture<Void> others = CompletableFuture.runAsync(() -> before.forEach(Runnable::run));
             elasticsearch.forEach(Runnable::run);
@@ -98,7 +98,7 @@ class S01LogPipelineTest {
                     .as("lost lines of " + source)
                     .isEmpty();
             assertThat(lines.repeated(source))
-                    .as("lines of " + source + " that are there more than once")
+                    .as("lines of " + source + " that are stored more than once")
                     .isEmpty();
         });
         assertThat(stack.elasticsearch().elastic().count("refused-*"))

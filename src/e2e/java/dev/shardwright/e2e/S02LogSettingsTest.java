@@ -22,19 +22,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each setting of the log stack that protects lines: with the default of the program instead, one fault loses or repeats lines. */
+/**
+ * Tests each setting of the log stack that protects lines. With the program's default instead, one fault loses or
+ * duplicates lines.
+ */
 @EndToEnd
 @DisplayName("S2 settings of the log stack")
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class S02LogSettingsTest {
     private static final Duration ARRIVAL = Duration.ofMinutes(4);
-    /** Lines that arrive arrive sooner. */
+    /** A shorter timeout for tests that expect lost lines. Lines that are not lost arrive within this time. */
     private static final Duration NO_ARRIVAL = Duration.ofSeconds(60);
 
     private static LogStack stack;
 
-    /** A text in a file of the sample, the default, and the fault that shows the difference. */
+    /** A text in a file of the sample, its replacement, and the fault that shows the difference. */
     private record Setting(String file, String text, String instead, LogTrial fault) {
         @Override
         public String toString() {
@@ -52,7 +55,7 @@ class S02LogSettingsTest {
     @ParameterizedTest(name = "S2 {0}: no line is lost")
     @EnumSource
     void survived(LogTrial fault) {
-        assertThat(damage(fault, ARRIVAL)).isZero();
+        assertThat(lostOrDuplicated(fault, ARRIVAL)).isZero();
     }
 
     @Order(2)
@@ -61,7 +64,7 @@ class S02LogSettingsTest {
     void needed(Setting setting) {
         stack.restore();
         stack.change("config/" + setting.file, setting.text, setting.instead).apply();
-        assertThat(damage(setting.fault, NO_ARRIVAL)).isPositive();
+        assertThat(lostOrDuplicated(setting.fault, NO_ARRIVAL)).isPositive();
     }
 
     private static Stream<Setting> settings() {
@@ -91,17 +94,17 @@ class S02LogSettingsTest {
                         LogTrial.ALL_BROKERS_AWAY));
     }
 
-    /** How many lines are missing or there more than once after the fault. */
-    private static int damage(LogTrial fault, Duration patience) {
+    /** The number of lines that are missing or duplicated after the fault. */
+    private static int lostOrDuplicated(LogTrial fault, Duration timeout) {
         Map<String, Integer> accepted = fault.run(stack);
-        StoredLines lines = StoredLines.await(stack, accepted, patience);
+        StoredLines lines = StoredLines.await(stack, accepted, timeout);
         int missing = accepted.entrySet().stream()
                 .mapToInt(e -> lines.missing(e.getKey(), e.getValue()).size())
                 .sum();
         int repeated = accepted.keySet().stream()
                 .mapToInt(s -> lines.repeated(s).size())
                 .sum();
-        Console.say("  %s: %s accepted, %d lost, %d more than once".formatted(fault, accepted, missing, repeated));
+        Console.print("  %s: %s accepted, %d lost, %d more than once".formatted(fault, accepted, missing, repeated));
         return missing + repeated;
     }
 }

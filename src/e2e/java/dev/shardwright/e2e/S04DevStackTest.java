@@ -27,7 +27,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** samples/dev-stack: one command starts it, and what happens on a working day loses nothing. */
+/** samples/dev-stack starts with one command, and everyday operations lose no data. */
 @EndToEnd
 @Tag("full")
 @DisplayName("S4 development stack")
@@ -71,7 +71,7 @@ class S04DevStackTest {
     }
 
     @Test
-    @DisplayName("S4 all pods of Redis deleted at the same time: they find each other, with all keys")
+    @DisplayName("S4 all pods of Redis deleted at the same time: they form a cluster again, and keep all keys")
     void allPodsDeleted() {
         Map<String, String> before = incarnations();
 
@@ -89,7 +89,7 @@ class S04DevStackTest {
     }
 
     @Test
-    @DisplayName("S4 another password for elastic: Redis takes it too, with all keys")
+    @DisplayName("S4 another password for elastic: Redis uses it too, and keeps all keys")
     void changedPassword() {
         String password = "another \"pass\\word\" $1";
         namespace
@@ -134,7 +134,10 @@ class S04DevStackTest {
                 () -> redisPods().stream().filter(Readiness::isPodReady).count() == 3);
     }
 
-    /** Asks as an application does: at the address of all nodes. A new Service needs a moment until it has an address on each node. */
+    /**
+     * Reads the keys through the Service, as an application does. Retries, because a new Service is not reachable at
+     * once.
+     */
     private static void assertAllKeys() {
         String all = IntStream.rangeClosed(1, KEYS).mapToObj(i -> i + "\n").collect(Collectors.joining());
         Waiting.until("all keys", Duration.ofSeconds(30), () -> "", () -> redis(
@@ -156,7 +159,7 @@ class S04DevStackTest {
                 .getItems();
     }
 
-    /** Pods with what would change if one of them were restarted or replaced. */
+    /** The UID and restart count of each pod, by pod name. They change when a pod is restarted or replaced. */
     private static Map<String, String> incarnations() {
         return namespace.client().pods().inNamespace(namespace.name()).list().getItems().stream()
                 .collect(Collectors.toMap(Pods::name, pod -> Pods.uid(pod) + " restarts=" + Pods.restarts(pod)));

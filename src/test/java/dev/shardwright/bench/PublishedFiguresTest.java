@@ -12,13 +12,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What readers see of the benchmark is what it measured. */
+/** The published figures match the measured figures. */
 @DisplayName("Published figures")
 class PublishedFiguresTest {
     private static final Report MEASURED = Report.read(PublishedFiles.FIGURES);
 
     @TestFactory
-    @DisplayName("table and plot are those of docs/bench.json")
+    @DisplayName("tables and plot match docs/bench.json")
     Stream<DynamicTest> filesShowWhatWasMeasured() {
         return PublishedFiles.of(MEASURED).entrySet().stream()
                 .sorted(Comparator.comparing(e -> e.getKey()))
@@ -38,8 +38,8 @@ class PublishedFiguresTest {
     }
 
     @Test
-    @DisplayName("every section says when it was measured and on what")
-    void everySectionSaysWhenAndWhere() {
+    @DisplayName("every section has its date and machine")
+    void everySectionHasDateAndMachine() {
         assertThat(MEASURED.parts()).isNotEmpty().allSatisfy(part -> {
             assertThat(part.date()).matches("20[0-9]{2}-[01][0-9]-[0-3][0-9]");
             assertThat(part.machine())

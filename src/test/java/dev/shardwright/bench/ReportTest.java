@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the benchmark keeps and shows its figures. */
+/** How the benchmark stores and shows its figures. */
 @DisplayName("Benchmark report")
 class ReportTest {
     private static final List<String> ORDER = List.of("one", "mass-50");
@@ -23,7 +23,7 @@ class ReportTest {
     }
 
     @Test
-    @DisplayName("a part takes the place of an earlier one of its name, and leaves the others")
+    @DisplayName("a part replaces the earlier part with the same name, and the others are kept")
     void partsAreReplacedOneByOne() {
         Report.Part one = part("one", "2026-01-01", Line.of("a", "a", 1, ""));
         Report.Part mass = part("mass-50", "2026-01-01", Line.of("b", "b", 2, ""));
@@ -35,8 +35,8 @@ class ReportTest {
     }
 
     @Test
-    @DisplayName("what was written is what is read")
-    void survivesTheFile(@TempDir Path folder) throws IOException {
+    @DisplayName("a report is the same after it is written and read")
+    void writtenReportIsReadUnchanged(@TempDir Path folder) throws IOException {
         Report report = new Report(List.of(part(
                 "one",
                 "2026-01-01",
@@ -51,8 +51,8 @@ class ReportTest {
     }
 
     @Test
-    @DisplayName("the table stands between its marks, and marks a goal that was missed")
-    void tableStandsBetweenItsMarks() {
+    @DisplayName("the table is placed between its markers, and shows missed goals")
+    void tableIsPlacedBetweenItsMarkers() {
         Report report = new Report(List.of(part(
                 "one",
                 "2026-01-01",
@@ -96,14 +96,14 @@ class ReportTest {
         "1424.4, 1424",
         "0.00012345, 0.000123"
     })
-    @DisplayName("figures have three digits that matter")
+    @DisplayName("figures have three significant digits")
     void figuresHaveThreeDigits(double figure, String shown) {
         assertThat(Figure.text(figure)).isEqualTo(shown);
     }
 
     @Test
-    @DisplayName("a goal judges the exact figure")
-    void goalsJudgeTheExactFigure() {
+    @DisplayName("a goal is checked against the exact figure")
+    void goalsUseTheExactFigure() {
         assertThat(Line.of("a", "a", 20.04, "", Goal.atMost(20)).met()).isFalse();
         assertThat(Line.of("a", "a", 20, "", Goal.atMost(20)).met()).isTrue();
         assertThat(Line.of("a", "a", 5, "", Goal.under(5)).met()).isFalse();

@@ -10,11 +10,11 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 
-/** An Amazon domain: it stands in front of the {@link OpenSearch} of a namespace, and checks signatures as Amazon does. */
+/** Simulates an Amazon domain: a proxy for the {@link OpenSearch} of a namespace that checks request signatures. */
 public final class AmazonFront {
     /** The region for signatures. */
     public static final String REGION = "eu-central-1";
-    /** A user with a password, who exists in the domain only. */
+    /** A user with a password. It exists only in the domain. */
     public static final String USER = "admin";
 
     private static final Duration START = Duration.ofMinutes(2);
@@ -27,7 +27,7 @@ public final class AmazonFront {
         this.namespace = namespace;
     }
 
-    /** Puts one into the namespace and waits until it answers. */
+    /** Deploys the proxy in the namespace and waits until it is ready. */
     public static AmazonFront deploy(TestNamespace namespace) {
         AmazonFront domain = new AmazonFront(namespace);
         namespace.apply(Template.fill(
@@ -58,12 +58,12 @@ public final class AmazonFront {
         return domain;
     }
 
-    /** Where pods of any namespace reach it. */
+    /** The URL for pods of any namespace. */
     public String url() {
         return "http://domain." + namespace.name() + ".svc";
     }
 
-    /** The AWS keys of a user who may do everything. */
+    /** The AWS keys of a user with all permissions. */
     public S3Keys keys() {
         return keys;
     }

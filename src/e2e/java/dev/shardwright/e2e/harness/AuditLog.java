@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** The API server's own record of who asked for what. */
+/** Reads the audit log of the API server. */
 public final class AuditLog {
     private static final String VARIABLE = "SHARDWRIGHT_AUDIT_LOG";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,9 +33,9 @@ public final class AuditLog {
         return new AuditLog(path.isBlank() ? null : Path.of(path));
     }
 
-    /** Ends the test as skipped where the cluster gives no audit log. */
+    /** Skips the test if the Kubernetes cluster has no audit log. */
     public AuditLog require() {
-        Assumptions.assumeTrue(available(), VARIABLE + " names no file: nothing can count the requests");
+        Assumptions.assumeTrue(available(), VARIABLE + " names no file, but the test needs it to count requests");
         return this;
     }
 
@@ -43,7 +43,7 @@ public final class AuditLog {
         return file != null && Files.isReadable(file);
     }
 
-    /** Everything that the user asked for in that time. */
+    /** All requests of the user in this period. */
     public Requests of(String user, Instant from, Instant to) {
         List<Requests.Request> found = new ArrayList<>();
         for (Path part : parts(from)) {
@@ -60,7 +60,7 @@ public final class AuditLog {
         return new Requests(found);
     }
 
-    /** The log and those of its rotated parts that were written since. */
+    /** The log file and its rotated files, if they were modified after {@code from}. */
     private List<Path> parts(Instant from) {
         String name = file.getFileName().toString();
         String stem = name.replaceFirst("\\.[^.]*$", "");

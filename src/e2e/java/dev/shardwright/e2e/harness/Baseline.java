@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/** The StatefulSets that somebody without an operator applies for the same cluster. */
+/** The manifests for the same cluster without an operator, for comparison. */
 public final class Baseline {
     private static final String PASSWORD = "by-hand-only-here";
     private static final int BCRYPT_COST = 10;
@@ -29,7 +29,9 @@ public final class Baseline {
         this.certificates = certificates;
     }
 
-    /** Everything made ready beforehand, as by a person who has prepared it: applying it is all that is left. */
+    /**
+     * Creates the certificates and manifests in advance, so that tests measure only the time after they are applied.
+     */
     public static Baseline of(ElasticClusterSpec spec) {
         Certificates certificates = Certificates.create("localhost", "hand-http");
         byte[] salt = new byte[16];
@@ -50,7 +52,7 @@ public final class Baseline {
         return new Baseline(yaml.toString(), certificates);
     }
 
-    /** Applies it, and gives the door to its Elasticsearch. */
+    /** Applies the manifests and returns a client for the cluster. */
     public Elastic apply(TestNamespace namespace) {
         namespace.apply(yaml);
         return Elastic.of(

@@ -24,12 +24,12 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** An authority and one certificate for all nodes, as one makes them by hand: PEM texts. */
+/** A certificate authority and one certificate for all nodes, in PEM format. */
 public record Certificates(String authority, String certificate, String key) {
     private static final String SIGNATURE = "SHA256withECDSA";
     private static final Duration VALIDITY = Duration.ofDays(2);
 
-    /** A fresh pair for these host names. */
+    /** Creates a new authority and a certificate for these host names. */
     public static Certificates create(String... hosts) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

@@ -5,24 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 
-/** Watches a cluster through a change: an application that writes all the time, and a look every second. */
+/** Monitors a cluster during a change: writes documents continuously and reads the cluster's state every second. */
 public final class ChangeMonitor implements AutoCloseable {
-    private static final int ENOUGH = 50;
+    private static final int FIRST_DOCUMENTS = 50;
     private static final Duration SOON = Duration.ofMinutes(1);
 
     private final Writer writer;
-    private final StatePoller watch;
+    private final StatePoller poller;
 
-    private ChangeMonitor(Writer writer, StatePoller watch) {
+    private ChangeMonitor(Writer writer, StatePoller poller) {
         this.writer = writer;
-        this.watch = watch;
+        this.poller = poller;
     }
 
-    /** Makes the indices and begins; returns when documents are on their way. */
+    /** Creates the indices and starts monitoring. Returns when the first documents are acknowledged. */
     public static ChangeMonitor of(Cluster cluster, WrittenIndex... indices) {
         ChangeMonitor monitor = new ChangeMonitor(Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
         try {
-            monitor.awaitDocuments(ENOUGH);
+            monitor.awaitDocuments(FIRST_DOCUMENTS);
             return monitor;
         } catch (AssertionError nothingWritten) {
             monitor.close();
@@ -39,30 +39,30 @@ public final class ChangeMonitor implements AutoCloseable {
         return writer;
     }
 
-    /** What was seen so far. */
-    public StateHistory seen() {
-        return watch.seen();
+    /** The states observed so far. */
+    public StateHistory history() {
+        return poller.history();
     }
 
     /**
-     * Ends both: the application can write, every acknowledged document is there, and the cluster was one and the same all
-     * along.
+     * Stops monitoring. Asserts that writes succeed, that every acknowledged document exists, and that the cluster UUID
+     * did not change.
      */
     public StateHistory finishAndVerify(Figures figures, String change) {
         awaitDocuments(1);
-        watch.close();
+        poller.close();
         List<String> missing = writer.missing();
         figures.record(change + "-documents-acknowledged", writer.acknowledged());
         figures.record(change + "-documents-lost", missing.size());
         figures.record(
                 change + "-longest-write-gap-seconds", writer.longestWait().toMillis() / 1000.0);
         assertThat(missing).as("acknowledged documents that are lost").isEmpty();
-        return watch.seen().oneUuid();
+        return poller.history().oneUuid();
     }
 
     @Override
     public void close() {
-        watch.close();
+        poller.close();
         writer.close();
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /** One ElasticCluster in a namespace, as a user sees it. */
 public final class Cluster {
-    /** Long enough for five nodes on two cores, and short enough to be told within the day. */
+    /** The timeout for a cluster to form. It is enough for five nodes on two cores. */
     public static final Duration FORMATION = Duration.ofMinutes(6);
 
     private final TestNamespace namespace;
@@ -47,7 +47,7 @@ public final class Cluster {
                 .withName(name);
     }
 
-    /** What the operator says, if it has said anything. */
+    /** The status, if the operator has written one. */
     public Optional<ElasticClusterStatus> status() {
         return Optional.ofNullable(resource().get()).map(ElasticCluster::getStatus);
     }
@@ -63,7 +63,7 @@ public final class Cluster {
         return condition(type).filter(c -> "True".equals(c.getStatus())).isPresent();
     }
 
-    /** Waits until the operator has seen the latest spec and says so. */
+    /** Waits until the operator has observed the latest spec and the condition has the wanted status. */
     public Condition await(String type, String wanted, Duration atMost) {
         Waiting.until(
                 type + "=" + wanted + " of " + name,
@@ -76,15 +76,15 @@ public final class Cluster {
         return condition(type).orElseThrow();
     }
 
-    /** Waits until every wanted node is in the cluster, and the cluster is green and not waiting for anything. */
+    /** Waits until the operator has observed the latest spec, and the cluster is Ready and green. */
     public Cluster awaitGreen() {
         Waiting.until(name + " green", FORMATION, this::progress, this::isGreen);
         return this;
     }
 
     /**
-     * Waits until the operator has carried out the latest spec: green, every node as wanted, nothing under way, and nothing
-     * that it waits for.
+     * Waits until the operator has applied the latest spec: the cluster is green, is neither Reconciling nor Stalled,
+     * and the plan keeps every node.
      */
     public Cluster awaitSettled(Duration atMost) {
         Waiting.until(name + " settled", atMost, this::progress, this::isSettled);
@@ -98,19 +98,19 @@ public final class Cluster {
                 && plan().stream().allMatch(p -> p.intent() == Intent.Keep && p.blockedBy() == null);
     }
 
-    /** What the operator says of each node. */
+    /** The plan for each node, from the status. */
     public List<NodePlanStatus> plan() {
         return status().map(ElasticClusterStatus::plan).orElse(List.of());
     }
 
-    /** Waits until the plan says that of any node, whose entry is returned. */
+    /** Waits until an entry of the plan matches, and returns that entry. */
     public NodePlanStatus awaitPlan(String what, Duration atMost, Predicate<NodePlanStatus> wanted) {
         AtomicReference<NodePlanStatus> found = new AtomicReference<>();
         Waiting.until(what, atMost, this::progress, () -> {
             plan().stream().filter(wanted).findFirst().ifPresent(found::set);
             return found.get() != null;
         });
-        Console.say("  " + found.get());
+        Console.print("  " + found.get());
         return found.get();
     }
 
@@ -126,7 +126,7 @@ public final class Cluster {
                 && now.getMetadata().getGeneration().equals(now.getStatus().observedGeneration());
     }
 
-    /** The identity that Elasticsearch gave the cluster, in the words of the status. */
+    /** The cluster UUID in the status. */
     public String uuid() {
         return status().map(ElasticClusterStatus::clusterUUID).orElseThrow();
     }
@@ -139,7 +139,7 @@ public final class Cluster {
         return podsOf(Labels.selector(name, pool));
     }
 
-    /** The pod of that name, if there is one. */
+    /** The pod with this name, if it exists. */
     public Optional<Pod> pod(String pod) {
         return Optional.ofNullable(namespace
                 .client()
@@ -160,7 +160,7 @@ public final class Cluster {
                 .getItems();
     }
 
-    /** The volume claims, those of earlier resources of the name among them. */
+    /** The volume claims, including those of deleted resources with the same name. */
     public List<PersistentVolumeClaim> claims() {
         return namespace
                 .client()
@@ -171,7 +171,7 @@ public final class Cluster {
                 .getItems();
     }
 
-    /** Pod names with what would change if one of them were restarted or replaced. */
+    /** The UID and restart count of each pod, by pod name. They change when a pod is restarted or replaced. */
     public Map<String, String> incarnations() {
         Map<String, String> result = new TreeMap<>();
         for (Pod pod : pods()) {
@@ -180,7 +180,7 @@ public final class Cluster {
         return result;
     }
 
-    /** A file of a node. */
+    /** Reads a file in the Elasticsearch container of a pod. */
     public String file(String pod, String path) {
         return Exec.shell(namespace.client(), namespace.name(), pod, "elasticsearch", "cat " + path);
     }
@@ -189,7 +189,7 @@ public final class Cluster {
         return Elastic.of(this);
     }
 
-    /** The same over connections that stay open: for many requests, by one thread, that are tried again if they fail. */
+    /** A client that keeps connections open. Use it in one thread, for many requests that the caller retries. */
     Elastic keptOpen() {
         return Elastic.keptOpen(this);
     }
@@ -208,7 +208,7 @@ public final class Cluster {
                 () -> pods().isEmpty());
     }
 
-    /** How far it is, in one line. */
+    /** A one-line summary of the status. */
     public String progress() {
         return status().map(s -> "nodes %s, health %s, waits for %s%s"
                         .formatted(

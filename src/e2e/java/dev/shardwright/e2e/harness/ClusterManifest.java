@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
-/** An ElasticCluster as a user writes it: a document, not our types, so that it can also be wrong. */
+/** An ElasticCluster as a YAML document. It does not use the model classes, so tests can also make it invalid. */
 public final class ClusterManifest {
     private static final Path CLUSTERS = Path.of("src", "e2e", "resources", "clusters");
 
-    /** Serialization would take a text that begins with a bracket for JSON. */
+    /** The class Serialization would parse a text that begins with a bracket as JSON. */
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final ObjectNode root;
@@ -26,12 +26,12 @@ public final class ClusterManifest {
         this.root = root;
     }
 
-    /** One of src/e2e/resources/clusters. */
+    /** Loads a file from src/e2e/resources/clusters. */
     public static ClusterManifest load(String name) {
         return read(CLUSTERS.resolve(name + ".yaml"));
     }
 
-    /** A file that holds one ElasticCluster. */
+    /** Reads a file that contains one ElasticCluster. */
     public static ClusterManifest read(Path file) {
         try {
             return parse(Files.readString(file));
@@ -44,14 +44,14 @@ public final class ClusterManifest {
         return new ClusterManifest((ObjectNode) node(yaml));
     }
 
-    /** The same with a change; the original stays. */
+    /** Returns a changed copy. */
     public ClusterManifest with(Consumer<ClusterManifest> change) {
         ClusterManifest copy = new ClusterManifest(root.deepCopy());
         change.accept(copy);
         return copy;
     }
 
-    /** The same under another name. */
+    /** Returns a copy with another name. */
     public ClusterManifest named(String name) {
         return with(m -> m.metadata().put("name", name));
     }
@@ -72,7 +72,6 @@ public final class ClusterManifest {
         return (ArrayNode) spec().path("nodePools");
     }
 
-    /** The pool of that name. */
     public ObjectNode pool(String name) {
         return (ObjectNode) StreamSupport.stream(pools().spliterator(), false)
                 .filter(p -> name.equals(p.path("name").asText()))
@@ -80,7 +79,7 @@ public final class ClusterManifest {
                 .orElseThrow();
     }
 
-    /** Puts a piece of YAML at a place of the spec, such as /kernel. */
+    /** Returns a copy with this YAML at a path in the spec, such as /kernel. */
     public ClusterManifest put(String pointer, String yaml) {
         return with(m -> {
             int cut = pointer.lastIndexOf('/');
@@ -89,7 +88,7 @@ public final class ClusterManifest {
         });
     }
 
-    /** Puts a piece of YAML into a pool. */
+    /** Returns a copy with this YAML in a field of a pool. */
     public ClusterManifest putInPool(String pool, String field, String yaml) {
         return with(m -> m.pool(pool).set(field, node(yaml)));
     }

@@ -2,19 +2,19 @@ package dev.shardwright.e2e.harness;
 
 import java.io.PrintStream;
 
-/** Where the suite talks to the person who watches it. */
+/** Prints the progress of tests. */
 public final class Console {
     private static final PrintStream OUT = System.out;
     private static final ThreadLocal<String> CASE = new InheritableThreadLocal<>();
 
     private Console() {}
 
-    /** From now on, the lines of this thread, and of those that it starts, begin with the name of the case. */
+    /** Prefixes the output of this thread, and of threads that it starts, with the id of the test. */
     static void begin(String name) {
         CASE.set("%-4s".formatted(name.replaceFirst(" .*", "")));
     }
 
-    public static void say(String line) {
+    public static void print(String line) {
         OUT.println((CASE.get() == null ? "" : CASE.get()) + line);
         OUT.flush();
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** Writes down everything one needs to understand a failure, before the namespaces go. */
+/** Saves resources, events and logs of a failed test before its namespaces are deleted. */
 final class Diagnostics {
     private static final int LOG_LINES = 400;
 
@@ -77,7 +77,7 @@ final class Diagnostics {
                 logs(inside, pod);
             }
         }
-        Console.say("FAILED %s: %s%n  state in %s".formatted(test, failure.getMessage(), folder.toAbsolutePath()));
+        Console.print("FAILED %s: %s%n  state in %s".formatted(test, failure.getMessage(), folder.toAbsolutePath()));
     }
 
     private void logs(Path folder, Pod pod) {
@@ -132,7 +132,7 @@ final class Diagnostics {
         return text.toString();
     }
 
-    /** One thing that can't be read must not hide the others. */
+    /** Writes the error if the content cannot be read, so that the other files are still written. */
     private static void write(Path file, Supplier<String> content) {
         String text;
         try {

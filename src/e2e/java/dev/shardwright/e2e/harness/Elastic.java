@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Talks to the nodes of an Elasticsearch cluster. */
+/** Sends requests to the nodes of an Elasticsearch cluster. */
 public final class Elastic implements AutoCloseable {
-    private static final int AT_ONCE = 5000;
+    private static final int BULK_SIZE = 5000;
 
     private final Supplier<List<Pod>> pods;
     private final Supplier<PodHttp> http;
     private PodHttp connected;
-    /** The pod that has answered last, if connections stay open. */
+    /** The pod that answered last, if connections stay open. */
     private String lastPod;
 
     private Elastic(Supplier<List<Pod>> pods, Supplier<PodHttp> http) {
@@ -31,17 +31,17 @@ public final class Elastic implements AutoCloseable {
         this.http = http;
     }
 
-    /** As the user elastic, with the password and the authority that the operator has left in Secrets. */
+    /** A client for the user elastic. Reads the password and the CA certificate from the operator's Secrets. */
     static Elastic of(Cluster cluster) {
         return of(cluster, false);
     }
 
-    /** The same over connections that stay open: for many requests, by one thread, that are tried again if they fail. */
+    /** A client that keeps connections open. Use it in one thread, for many requests that the caller retries. */
     static Elastic keptOpen(Cluster cluster) {
         return of(cluster, true);
     }
 
-    private static Elastic of(Cluster cluster, boolean keeps) {
+    private static Elastic of(Cluster cluster, boolean keepsConnections) {
         TestNamespace namespace = cluster.namespace();
         return new Elastic(
                 cluster::pods,
@@ -50,28 +50,28 @@ public final class Elastic implements AutoCloseable {
                         "elastic",
                         namespace.secret(Names.elasticUser(cluster.name()), "password"),
                         namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt"),
-                        keeps));
+                        keepsConnections));
     }
 
     static Elastic of(Supplier<List<Pod>> pods, Supplier<PodHttp> http) {
         return new Elastic(pods, http);
     }
 
-    /** The answer of the first ready node that gives one. */
+    /** The response of the first ready node that answers successfully. */
     public JsonNode get(String path) {
-        return json(any("GET", path, null));
+        return json(sendToAnyNode("GET", path, null));
     }
 
     public JsonNode send(String method, String path, String body) {
-        return json(any(method, path, body));
+        return json(sendToAnyNode(method, path, body));
     }
 
-    /** The answer of that very node. */
+    /** The response of this specific node. */
     public JsonNode get(String pod, String path) {
         return json(http().send(pod, "GET", path, null));
     }
 
-    /** The cluster UUIDs that the nodes name: one, if all is well. Every node must answer. */
+    /** The cluster UUIDs that the nodes report: exactly one in a healthy cluster. Every node must answer. */
     public Set<String> uuids() {
         Set<String> result = new HashSet<>();
         for (Pod pod : pods.get()) {
@@ -83,14 +83,14 @@ public final class Elastic implements AutoCloseable {
 
     /** The names in _cat/nodes. */
     public List<String> nodes() {
-        return any("GET", "/_cat/nodes?h=name", null)
+        return sendToAnyNode("GET", "/_cat/nodes?h=name", null)
                 .lines()
                 .map(String::trim)
                 .sorted()
                 .toList();
     }
 
-    /** Waits until Elasticsearch itself says: green, with so many nodes. */
+    /** Waits until Elasticsearch reports green health and this number of nodes. */
     public Elastic awaitGreen(int nodes, Duration atMost) {
         Waiting.until(
                 "Elasticsearch green with " + nodes + " nodes",
@@ -104,10 +104,10 @@ public final class Elastic implements AutoCloseable {
         return this;
     }
 
-    /** What the first ready node that refuses a request says. That none refuses it fails the test. */
+    /** Returns the error of the first ready node that rejects the request. Fails the test if a node accepts it. */
     public String refusal(String method, String path, String body) {
         try {
-            throw new AssertionError("not refused: " + any(method, path, body));
+            throw new AssertionError("not refused: " + sendToAnyNode(method, path, body));
         } catch (IllegalStateException none) {
             return Stream.of(none.getSuppressed())
                     .filter(PodHttp.Refused.class::isInstance)
@@ -117,15 +117,15 @@ public final class Elastic implements AutoCloseable {
         }
     }
 
-    /** Makes an index of that many documents, each on a second node too if there is one. */
+    /** Indexes this number of documents. If the index does not exist, Elasticsearch creates it with one replica. */
     public void index(String index, int documents) {
         index(index, documents, i -> "{\"n\":" + i + "}");
     }
 
-    /** The same with documents of the caller's own; their ids are the numbers that he is asked for. */
+    /** Indexes the documents that the function returns. The argument of the function is the document id. */
     public void index(String index, int documents, IntFunction<String> document) {
-        for (int from = 0; from < documents; from += AT_ONCE) {
-            String body = IntStream.range(from, Math.min(documents, from + AT_ONCE))
+        for (int from = 0; from < documents; from += BULK_SIZE) {
+            String body = IntStream.range(from, Math.min(documents, from + BULK_SIZE))
                     .mapToObj(i -> "{\"index\":{\"_id\":\"" + i + "\"}}\n" + document.apply(i) + "\n")
                     .collect(Collectors.joining());
             JsonNode answer = send("POST", "/" + index + "/_bulk", body);
@@ -155,7 +155,7 @@ public final class Elastic implements AutoCloseable {
         return get("/" + index + "/_count").path("count").asLong(-1);
     }
 
-    private String any(String method, String path, String body) {
+    private String sendToAnyNode(String method, String path, String body) {
         List<RuntimeException> failures = new ArrayList<>();
         if (lastPod != null) {
             try {
@@ -181,7 +181,7 @@ public final class Elastic implements AutoCloseable {
                 + (failures.isEmpty() ? "no pod is ready" : failures.getLast().getMessage()));
         failures.forEach(none::addSuppressed);
         if (failures.stream().noneMatch(f -> f instanceof PodHttp.Refused refused && refused.isAuthenticated())) {
-            // Passwords and authorities change: the next request reads them again.
+            // The password or the CA may have changed. The next request reads them again.
             close();
         }
         throw none;

@@ -7,15 +7,15 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test against a real cluster. Its methods take what they need as parameters: {@link TestNamespaces} for namespaces, {@link
- * Operator}, {@link AuditLog}, {@link Hosts}, {@link Figures}, {@link SharedCluster}, {@link LocalKubernetes}. A failure leaves a dump under
- * target/e2e.
+ * A test against a real cluster. Its methods can have these parameters: {@link TestNamespaces}, {@link Operator},
+ * {@link AuditLog}, {@link Hosts}, {@link Figures}, {@link SharedCluster}, {@link LocalKubernetes}. A failed test
+ * writes diagnostics to target/e2e.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Harness.class)
 public @interface EndToEnd {
-    /** For {@code @Order}: classes that take long start first, so that the others run beside them. */
+    /** For {@code @Order}: slow classes start first, so that the others run in parallel with them. */
     int LONGEST = 1;
 
     int LONG = 2;

@@ -9,16 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What was measured: printed, and kept in target/e2e/figures.json. */
+/** Prints measurements and saves them in target/e2e/figures.json. */
 public final class Figures {
     private static final Path FILE = Path.of("target", "e2e", "figures.json");
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     Figures() {}
 
-    /** Keeps figures under a name; an earlier run's are replaced. */
+    /** Saves values under a name. They replace the values of an earlier run. */
     public synchronized void record(String name, List<? extends Number> values) {
-        Console.say("  figure %s: %s".formatted(name, values));
+        Console.print("  figure %s: %s".formatted(name, values));
         try {
             ObjectNode all =
                     Files.exists(FILE) ? (ObjectNode) JSON.readTree(Files.readString(FILE)) : JSON.createObjectNode();
@@ -34,7 +34,6 @@ public final class Figures {
         record(name, List.of(value));
     }
 
-    /** The middle one. */
     public static double median(List<Double> values) {
         List<Double> sorted = values.stream().sorted().toList();
         int middle = sorted.size() / 2;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** Hands the tests their tools, dumps the state of their namespaces when they fail, and cleans up after them. */
+/** Provides the parameters of tests, writes diagnostics when a test fails, and cleans up afterwards. */
 final class Harness
         implements BeforeAllCallback,
                 BeforeEachCallback,
@@ -18,7 +18,7 @@ final class Harness
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(Harness.class);
-    private static final Set<Class<?>> TOOLS = Set.of(
+    private static final Set<Class<?>> PARAMETER_TYPES = Set.of(
             TestNamespaces.class,
             SharedCluster.class,
             Operator.class,
@@ -43,7 +43,7 @@ final class Harness
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return TOOLS.contains(parameter.getParameter().getType());
+        return PARAMETER_TYPES.contains(parameter.getParameter().getType());
     }
 
     @Override
@@ -95,7 +95,7 @@ final class Harness
                 .getOrComputeIfAbsent(TestEnvironment.class, k -> begin(), TestEnvironment.class);
     }
 
-    /** On the local Kubernetes no other run can be under way. */
+    /** Deletes old test namespaces only on the local Kubernetes, where no other run can be in progress. */
     private static TestEnvironment begin() {
         TestEnvironment environment = new TestEnvironment();
         if (LocalKubernetes.isTarget()) {
@@ -105,7 +105,7 @@ final class Harness
         return environment;
     }
 
-    /** The spaces of the test, or those of its class when a method that runs before all tests asked for them. */
+    /** The namespaces of the test, or those of its class if a {@code @BeforeAll} method requested them. */
     private static TestNamespaces namespaces(ExtensionContext context) {
         return context.getStore(STORE)
                 .getOrComputeIfAbsent(

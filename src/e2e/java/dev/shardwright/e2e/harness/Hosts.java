@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Root shells on the nodes, by a privileged pod on each: kernel settings, real SIGKILLs, memory of processes. */
+/** Runs commands as root on Kubernetes nodes, in privileged pods: to change sysctls, send signals, measure memory. */
 public final class Hosts implements AutoCloseable {
     private static final String NAMESPACE = "shardwright-e2e-hosts";
     private static final String IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:9.5.3";
@@ -31,7 +31,7 @@ public final class Hosts implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs a script as root on the node, in its process space. */
+    /** Runs a script as root in the PID namespace of the node. */
     public String run(String node, String script) {
         Pod pod = shell(node);
         return Exec.shell(client, NAMESPACE, pod.getMetadata().getName(), CONTAINER, script);
@@ -41,7 +41,7 @@ public final class Hosts implements AutoCloseable {
         return pods.computeIfAbsent(node, this::start);
     }
 
-    /** The process IDs of a container, in the node's counting. */
+    /** The process IDs of a container, in the PID namespace of the node. */
     public List<String> processes(Pod pod, String container) {
         String id = pod.getStatus().getContainerStatuses().stream()
                 .filter(c -> c.getName().equals(container) && c.getContainerID() != null)
@@ -52,7 +52,7 @@ public final class Hosts implements AutoCloseable {
         return run(pod.getSpec().getNodeName(), script).lines().toList();
     }
 
-    /** Gives up the shell on a node that was lost; the next command starts another one. */
+    /** Deletes the shell pod of a node that was stopped. The next command starts a new one. */
     public void forget(String node) {
         Pod pod = pods.remove(node);
         if (pod != null) {
@@ -65,7 +65,7 @@ public final class Hosts implements AutoCloseable {
         }
     }
 
-    /** Sends a signal to every process of a container: STOP for one that hangs, CONT to let it go on. */
+    /** Sends a signal to every process of a container, for example STOP to make it hang and CONT to resume it. */
     public void signal(Pod pod, String container, String signal) {
         String processes = String.join(" ", processes(pod, container));
         run(pod.getSpec().getNodeName(), "kill -s " + signal + " " + processes);

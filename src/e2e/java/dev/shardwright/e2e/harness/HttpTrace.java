@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Counts the requests that the nodes of a cluster receive, by Elasticsearch's own tracer. Requests of this suite come
- * through a port-forward, which means from the pod itself, and are not counted.
+ * Counts the requests that the nodes of a cluster receive, with the HTTP tracer of Elasticsearch. Requests of the tests
+ * are not counted: they use a port-forward, so their source address is localhost.
  */
 public final class HttpTrace {
     private static final String LOGGER = "logger.org.elasticsearch.http.HttpTracer";
@@ -31,7 +31,7 @@ public final class HttpTrace {
         level("null");
     }
 
-    /** The requests from outside of the pods in that time. */
+    /** The number of requests from outside the pods in this period. */
     public long requests(Instant from, Instant to) {
         long requests = 0;
         for (Pod pod : cluster.pods()) {

@@ -7,36 +7,37 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The right to have running nodes read their keystore again, which the operator has only where somebody gives it. */
+/** The optional permission that the operator needs to reload the keystore of running nodes. */
 public final class KeystoreReload {
-    private static final Path RIGHTS = Path.of("deploy", "secure-settings-reload", "component", "cluster-role.yaml");
+    private static final Path CLUSTER_ROLE =
+            Path.of("deploy", "secure-settings-reload", "component", "cluster-role.yaml");
     private static final String FLAG = "SECURE_SETTINGS_RELOAD";
 
     private KeystoreReload() {}
 
-    /** Gives the operator the right, does something, and takes the right away again. */
+    /** Grants the permission to the operator, runs the body, and revokes the permission. */
     public static synchronized void allowed(Operator operator, KubernetesClient client, Runnable body) {
-        try (InputStream rights = rights()) {
-            client.load(rights).serverSideApply();
+        try (InputStream clusterRole = clusterRole()) {
+            client.load(clusterRole).serverSideApply();
             operator.with(FLAG, "true");
             body.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             operator.with(FLAG, null);
-            takeAway(client);
+            revoke(client);
         }
     }
 
-    private static void takeAway(KubernetesClient client) {
-        try (InputStream rights = rights()) {
-            client.load(rights).delete();
+    private static void revoke(KubernetesClient client) {
+        try (InputStream clusterRole = clusterRole()) {
+            client.load(clusterRole).delete();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static InputStream rights() throws IOException {
-        return Files.newInputStream(RIGHTS);
+    private static InputStream clusterRole() throws IOException {
+        return Files.newInputStream(CLUSTER_ROLE);
     }
 }

@@ -27,7 +27,7 @@ public final class KibanaResource {
     private final String name;
     private final Resources resources;
 
-    /** The Kibana of that name, which need not exist yet. */
+    /** The resource does not have to exist yet. */
     public KibanaResource(Cluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
@@ -35,8 +35,8 @@ public final class KibanaResource {
     }
 
     /**
-     * On a Kubernetes of dev/, puts the stand-in for these versions of Kibana on the nodes, unless E2E_KIBANA_IMAGE is
-     * "official". Other nodes pull the official image.
+     * On a Kubernetes of dev/, loads the Kibana test images of these versions onto the nodes, unless E2E_KIBANA_IMAGE
+     * is "official". Other nodes pull the official image.
      */
     public static void provideImages(String... versions) {
         if (LocalKubernetes.isTarget() && !"official".equals(System.getenv("E2E_KIBANA_IMAGE"))) {
@@ -58,13 +58,13 @@ public final class KibanaResource {
                 """.formatted(name, cluster.name()) + String.join("\n", settings).indent(2);
     }
 
-    /** Applies that manifest. */
+    /** Applies the {@link #manifest}. */
     public KibanaResource apply(String... settings) {
         cluster.namespace().apply(manifest(settings));
         return this;
     }
 
-    /** Waits until the operator has seen the latest spec, and all pods answer requests with it. */
+    /** Waits until the operator has observed the latest spec, and all pods are up to date and ready. */
     public KibanaResource awaitReady() {
         Waiting.until(
                 name + " ready",
@@ -74,7 +74,7 @@ public final class KibanaResource {
         return this;
     }
 
-    /** Waits until a condition has this status and this reason, and gives it. */
+    /** Waits until a condition has this status and reason, and returns it. */
     public Condition await(String type, String status, String reason) {
         return resources.await(Kibana.class, name, type, status, reason, START);
     }
@@ -95,7 +95,7 @@ public final class KibanaResource {
         return Objects.equals(now.getMetadata().getGeneration(), now.getStatus().observedGeneration());
     }
 
-    /** How it is, in one line. */
+    /** A one-line summary of the conditions and pods. */
     public String state() {
         return resources.state(Kibana.class, name, "") + ", pods " + incarnations();
     }
@@ -114,7 +114,7 @@ public final class KibanaResource {
                 .getItems();
     }
 
-    /** Pod names with what would change if one of them were restarted. */
+    /** The restart count of each pod, by pod name. */
     public Map<String, Integer> incarnations() {
         Map<String, Integer> result = new TreeMap<>();
         pods().forEach(pod -> result.put(Pods.name(pod), Pods.restarts(pod)));
@@ -127,21 +127,23 @@ public final class KibanaResource {
         Waiting.until("pods of " + name + " gone", START, this::state, () -> pods().isEmpty());
     }
 
-    /** Makes a connector, whose secrets Kibana encrypts, and gives its id. */
+    /** Creates a connector, whose secrets Kibana encrypts, and returns its id. */
     public String createConnector() {
-        return ask("POST", "/api/actions/connector", SERVER_LOG).path("id").asText();
+        return send("POST", "/api/actions/connector", SERVER_LOG).path("id").asText();
     }
 
-    /** Whether Kibana can decrypt the secrets of a connector: it runs only then. */
+    /** Whether Kibana can run the connector. This requires that it can decrypt the connector's secrets. */
     public boolean runsConnector(String id) {
-        return ask("POST", "/api/actions/connector/" + id + "/_execute", "{\"params\": {\"message\": \"hello\"}}")
+        return send("POST", "/api/actions/connector/" + id + "/_execute", "{\"params\": {\"message\": \"hello\"}}")
                 .path("status")
                 .asText()
                 .equals("ok");
     }
 
-    /** The answer to the user elastic, over verified TLS. The nodes know the address of a new Service after a moment. */
-    public JsonNode ask(String method, String path, String body) {
+    /**
+     * Sends a request as the user elastic, over verified TLS. Retries, because a new Service is not reachable at once.
+     */
+    public JsonNode send(String method, String path, String body) {
         return Serialization.unmarshal(
                 shell("""
                         cat >/tmp/kibana-user <<'END'
@@ -158,7 +160,7 @@ public final class KibanaResource {
                 JsonNode.class);
     }
 
-    /** Begins to ask for the status five times a second, each time over a new connection. */
+    /** Starts to request the status five times a second, each time over a new connection. */
     public void beginRequests() {
         shell("""
                 rm -f /tmp/kibana-requests /tmp/kibana-failures
@@ -172,18 +174,18 @@ public final class KibanaResource {
                 """.formatted(url()));
     }
 
-    /** Ends these requests, and gives how many there were and the errors of those that failed. */
-    public Requested endRequests() {
+    /** Stops the requests that {@link #beginRequests} started. */
+    public RequestResults endRequests() {
         String[] result = shell("""
                 rm /tmp/kibana-continue
                 wc -l </tmp/kibana-requests
                 cat /tmp/kibana-failures
                 """).split("\n", 2);
-        return new Requested(Integer.parseInt(result[0].strip()), result[1]);
+        return new RequestResults(Integer.parseInt(result[0].strip()), result[1]);
     }
 
-    /** Requests of some time. */
-    public record Requested(int requests, String failures) {}
+    /** The number of requests, and the errors of those that failed. */
+    public record RequestResults(int requests, String failures) {}
 
     private String url() {
         return "https://" + KibanaNames.service(name) + ":" + KibanaNames.PORT;

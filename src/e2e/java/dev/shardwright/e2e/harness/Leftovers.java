@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What a change could leave behind: cluster settings, voting exclusions, objects by kind and name. Volume claims don't
- * count: they are kept on purpose.
+ * What a change could leave behind: cluster settings, voting configuration exclusions, and objects by kind and name.
+ * Volume claims are not included, because the operator keeps them on purpose.
  */
 public record Leftovers(Map<String, String> settings, List<String> exclusions, List<String> objects) {
-    /** An allocation filter that is an administrator's. */
+    /** An allocation filter that an administrator sets. */
     public static final String FOREIGN_FILTER = "cluster.routing.allocation.exclude._name";
 
-    /** A node that no cluster of ours has. */
+    /** A node name that no test cluster has. */
     public static final String FOREIGN_NODE = "somebody-elses-node";
 
-    /** Where the operator keeps the nodes that it drains. */
+    /** The allocation filter in which the operator lists the nodes that it drains. */
     public static final String OWN_FILTER = "cluster.routing.allocation.exclude.shardwright_node";
 
-    private static final Duration TIDYING = Duration.ofMinutes(2);
+    private static final Duration CLEANUP = Duration.ofMinutes(2);
 
     public Leftovers {
         settings = Map.copyOf(settings);
@@ -27,7 +27,7 @@ public record Leftovers(Map<String, String> settings, List<String> exclusions, L
         objects = List.copyOf(objects);
     }
 
-    /** As it is now. */
+    /** Reads the current state. */
     public static Leftovers of(Cluster cluster) {
         Elastic elastic = cluster.elastic();
         TreeSet<String> objects =
@@ -36,14 +36,14 @@ public record Leftovers(Map<String, String> settings, List<String> exclusions, L
         return new Leftovers(StateReader.settings(elastic), StateReader.exclusions(elastic), List.copyOf(objects));
     }
 
-    /** Waits until the same is there again, and nothing else. */
-    public void awaitAgain(Cluster cluster) {
-        Waiting.until("nothing left over", TIDYING, () -> of(cluster).toString(), () -> of(cluster)
+    /** Waits until the state of the cluster equals this one again. */
+    public void awaitUnchanged(Cluster cluster) {
+        Waiting.until("nothing left over", CLEANUP, () -> of(cluster).toString(), () -> of(cluster)
                 .equals(this));
     }
 
-    /** Excludes a node from allocation, and one from voting, as an administrator does who has plans of his own. */
-    public static void ofAnAdministrator(Cluster cluster) {
+    /** Acts as an administrator: excludes a foreign node from allocation and from voting. */
+    public static void addForeignExclusions(Cluster cluster) {
         Elastic elastic = cluster.elastic();
         elastic.send(
                 "PUT",

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** What only a Kubernetes that dev/ has made can do: lose a node, stop the API server, take a new image. */
+/** Operations that need a Kubernetes of dev/: stop a node, restart the API server, load an image. */
 public final class LocalKubernetes {
-    /** The commands of dev/, by where their kubeconfig is. */
+    /** The commands of dev/, by the path of their kubeconfig. */
     private static final Map<String, String> COMMANDS =
             Map.of("/shardwright-dev/kubeconfig/admin", "dev/cluster", "/kind/kubeconfig", "dev/kind/cluster");
 
     LocalKubernetes() {}
 
-    /** Ends the test as skipped on any other Kubernetes. */
+    /** Skips the test on any other Kubernetes. */
     public LocalKubernetes require() {
         Assumptions.assumeTrue(isTarget(), "needs a Kubernetes of dev/cluster or dev/kind/cluster");
         return this;
@@ -43,44 +43,44 @@ public final class LocalKubernetes {
                 .findFirst();
     }
 
-    /** All processes of the node die at once. */
+    /** Kills all processes of the node at once. */
     public void stop(String node) {
         cluster("stop-node", number(node));
     }
 
-    /** Brings the node back, and waits until it is ready. */
+    /** Starts the node again and waits until it is ready. */
     public void start(String node) {
         cluster("start-node", number(node));
     }
 
-    /** The API server dies, and comes back as soon as a new one has started. */
+    /** Kills the API server and starts a new one. */
     public void restartApiServer() {
         cluster("restart-api");
     }
 
-    /** Makes the operator's image of that name from a jar, and puts it on every node. */
+    /** Builds an operator image with this name from a jar, and loads it onto every node. */
     public void load(Path jar, String image) {
         load("operator", jar.toString(), image);
     }
 
-    /** On a Kubernetes of dev/, puts one of the images of dev/images on the nodes. Other nodes pull the official one. */
+    /** On a Kubernetes of dev/, loads an image of dev/images onto the nodes. Other nodes pull the official image. */
     public static void provide(String... image) {
         if (isTarget()) {
             load(image);
         }
     }
 
-    /** Makes one of the images of dev/images, unless it is there already, and puts it on those nodes that lack it. */
+    /** Builds an image of dev/images if necessary, and loads it onto the nodes that do not have it. */
     static synchronized void load(String... image) {
         Assumptions.assumeTrue(
                 Files.exists(Path.of("/etc/debian_version")) && "root".equals(System.getProperty("user.name")),
-                "needs an image that dev/images makes on Debian and Ubuntu only, as root");
+                "needs an image that dev/images builds only on Debian and Ubuntu, as root");
         List<String> command = new ArrayList<>(List.of("dev/images/build"));
         command.addAll(List.of(image));
         cluster("load", Command.run(command).lines().toList().getLast());
     }
 
-    /** The jar that the operator's image was made from. */
+    /** The jar from which the operator's image was built. */
     public static Path operatorJar() {
         return operatorJar(Path.of(""));
     }
@@ -95,7 +95,7 @@ public final class LocalKubernetes {
         }
     }
 
-    /** Nodes of dev/cluster are called node- and a number, and known to it by the number. */
+    /** The nodes of dev/cluster are named node-NUMBER, and its commands take only the number. */
     private static String number(String node) {
         return node.replaceFirst("^node-", "");
     }

@@ -9,21 +9,21 @@ import java.util.regex.Matcher;
 /** A pod that writes numbered lines into the log stack of its namespace, and counts those that were accepted. */
 public final class LogSource {
     private static final Duration START = Duration.ofMinutes(2);
-    /** Until the last batch is accepted. The programs that must accept it can wait for a minute before they try again. */
+    /** The timeout for the last batch to be accepted. The programs of the stack can wait a minute before they retry. */
     private static final Duration LAST_BATCH = Duration.ofMinutes(4);
 
     private final TestNamespace namespace;
     private final String name;
 
     /** How its lines reach the stack. */
-    public enum Way {
-        /** Printed, and read by the program on the node. Each line has a kilobyte. */
+    public enum Transport {
+        /** Printed to standard output, and read by Filebeat on the node. Each line is about one kilobyte long. */
         CONSOLE("console.sh", ""),
-        /** The same, only the bare text. */
+        /** Like CONSOLE, but without filler text. */
         SHORT_CONSOLE("console.sh", ""),
         /** Sent until the receiver confirms it. */
         HTTP("http.sh", "http://receiver:8080/?wait_for_completion_timeout=30s"),
-        /** The same without a pause after each second's lines. */
+        /** Like HTTP, but without the one-second pause after each batch. */
         HTTP_WITHOUT_PAUSE("http.sh", HTTP.url),
         /** Sent once: syslog has no confirmation. */
         SYSLOG("syslog.sh", "receiver:5514");
@@ -31,7 +31,7 @@ public final class LogSource {
         private final String script;
         private final String url;
 
-        Way(String script, String url) {
+        Transport(String script, String url) {
             this.script = script;
             this.url = url;
         }
@@ -42,11 +42,11 @@ public final class LogSource {
         this.name = name;
     }
 
-    /** Starts one under a name of its own: the numbers of each source begin with 1. */
-    public static LogSource start(TestNamespace namespace, Way way, int linesPerSecond) {
+    /** Starts a source with a unique name, because the line numbers of each source begin with 1. */
+    public static LogSource start(TestNamespace namespace, Transport transport, int linesPerSecond) {
         String name = "%s-%06x"
                 .formatted(
-                        way.script.replace(".sh", ""),
+                        transport.script.replace(".sh", ""),
                         ThreadLocalRandom.current().nextInt(1 << 24));
         LogSource source = new LogSource(namespace, name);
         namespace.apply(Template.fill("parts/log-sources.yaml", Map.of()));
@@ -56,13 +56,13 @@ public final class LogSource {
                         "NAME",
                         name,
                         "SCRIPT",
-                        way.script,
+                        transport.script,
                         "FILLER",
-                        way == Way.CONSOLE ? "900" : "0",
+                        transport == Transport.CONSOLE ? "900" : "0",
                         "PAUSE",
-                        way == Way.HTTP_WITHOUT_PAUSE ? "0" : "1",
+                        transport == Transport.HTTP_WITHOUT_PAUSE ? "0" : "1",
                         "URL",
-                        way.url,
+                        transport.url,
                         "LINES_PER_SECOND",
                         Integer.toString(linesPerSecond))));
         Waiting.until(
@@ -83,7 +83,7 @@ public final class LogSource {
         return name;
     }
 
-    /** Writes that many lines at once: for a source that prints. */
+    /** Writes this number of lines at once. Only for console sources. */
     public void burst(int lines) {
         shell("echo " + lines + " >/tmp/next && mv /tmp/next /tmp/burst");
     }
@@ -104,7 +104,7 @@ public final class LogSource {
     public boolean send(String script) {
         String code = shell("{ " + script + "; } >/tmp/event; curl -sS --max-time 25 -o /dev/null -w '%{http_code}'"
                 + " --data-binary @/tmp/event 'http://receiver:8080/?wait_for_completion_timeout=20s' || true");
-        Console.say("  " + name + ": " + code);
+        Console.print("  " + name + ": " + code);
         return code.startsWith("2");
     }
 
@@ -114,7 +114,7 @@ public final class LogSource {
         return number.isEmpty() ? 0 : Integer.parseInt(number);
     }
 
-    /** Stops it. The pod stays, and with it the log file. Returns the number of the last line that was accepted. */
+    /** Stops writing, but keeps the pod and its log file. Returns the number of the last accepted line. */
     public int stop() {
         shell("touch /tmp/stop");
         Waiting.until(name + " stopped", LAST_BATCH, () -> accepted() + " lines accepted", () -> shell("ls /tmp")

@@ -33,8 +33,8 @@ public final class LogStack {
     }
 
     /**
-     * The sample in a new namespace, or in the one that the system property e2e.logStack names, which is kept. Nothing is
-     * applied yet.
+     * The sample in a new namespace, or in the one that the system property e2e.logStack names, which is kept. Nothing
+     * is applied yet.
      */
     public static LogStack in(TestNamespaces namespaces, Hosts hosts) {
         LocalKubernetes.provide("filebeat");
@@ -46,7 +46,7 @@ public final class LogStack {
         return stack;
     }
 
-    /** Takes all changes of files back. */
+    /** Reverts all changes to the files. */
     public void restore() {
         boolean oneHost = LocalKubernetes.isOneHost();
         try (Stream<Path> files = Files.walk(SAMPLE)) {
@@ -68,14 +68,14 @@ public final class LogStack {
         }
     }
 
-    /** Changes a text that a file has exactly once. */
+    /** Replaces a text that occurs exactly once in a file. */
     public LogStack change(String file, String text, String instead) {
         Path changed = folder.resolve("sample").resolve(file);
         try {
             String before = Files.readString(changed);
             int at = before.indexOf(text);
             if (at < 0 || before.indexOf(text, at + 1) >= 0) {
-                throw new IllegalArgumentException(file + " does not have exactly once: " + text);
+                throw new IllegalArgumentException(file + " must contain this text exactly once: " + text);
             }
             Files.writeString(changed, before.replace(text, instead));
             return this;
@@ -84,13 +84,13 @@ public final class LogStack {
         }
     }
 
-    /** Applies it and waits until everything runs with it. */
+    /** Applies the files and waits until the stack is ready. */
     public LogStack apply() {
         Command.run("kubectl", "apply", "--server-side", "--force-conflicts", "-k", folder.toString());
         return awaitReady();
     }
 
-    /** Waits until all programs run as they are wanted, and Elasticsearch is green. */
+    /** Waits until all workloads are rolled out and Elasticsearch is green. */
     public LogStack awaitReady() {
         elasticsearch().awaitSettled(START);
         kubectl("get", "deployments,daemonsets,statefulsets", "-l", PART_OF + "=log-stack", "-o", "name")
@@ -99,7 +99,6 @@ public final class LogStack {
         return this;
     }
 
-    /** Waits until all pods of a workload run as they are wanted. */
     public void awaitRollout(String workload) {
         kubectl("rollout", "status", workload, "--timeout=" + START.toMinutes() + "m");
     }
@@ -132,7 +131,7 @@ public final class LogStack {
                 .asText();
     }
 
-    /** The running pods of a component. */
+    /** The ready pods of a component. */
     public List<Pod> pods(String component) {
         return namespace
                 .client()
@@ -146,7 +145,7 @@ public final class LogStack {
                 .toList();
     }
 
-    /** Everything that can be killed: the pods of all programs, Elasticsearch too. */
+    /** The ready pods of all components, including Elasticsearch. */
     public List<Pod> pods() {
         List<Pod> pods = new ArrayList<>(elasticsearch().pods());
         pods.addAll(namespace
@@ -161,7 +160,7 @@ public final class LogStack {
 
     /** Sends a signal to all processes of the pod's first container. */
     public void signal(Pod pod, String signal) {
-        Console.say("  SIG%s to %s".formatted(signal, Pods.name(pod)));
+        Console.print("  SIG%s to %s".formatted(signal, Pods.name(pod)));
         hosts.signal(pod, pod.getSpec().getContainers().getFirst().getName(), signal);
     }
 
@@ -170,7 +169,7 @@ public final class LogStack {
         try {
             signal(pod, "KILL");
         } catch (IllegalStateException gone) {
-            Console.say("  " + gone.getMessage());
+            Console.print("  " + gone.getMessage());
         }
     }
 }

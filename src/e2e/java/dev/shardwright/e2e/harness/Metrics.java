@@ -10,7 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.OptionalDouble;
 
-/** What the operator tells a Prometheus of the resources in a namespace. */
+/** The Prometheus metrics that the operator exports for the resources in a namespace. */
 public final class Metrics {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int PORT = 8080;
@@ -18,7 +18,6 @@ public final class Metrics {
     private final TestNamespace namespace;
     private final Operator operator;
 
-    /** Those of a namespace. */
     public Metrics(TestNamespace namespace, Operator operator) {
         this.namespace = namespace;
         this.operator = operator;

@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * An application that writes to one index by a name that leads now to one cluster and now to another. A document that is
- * refused is sent again, to wherever the name leads by then, until it is acknowledged.
+ * Writes to one index through a name that first points to one cluster and later to another. Sends a rejected document
+ * again, to the current cluster, until it is acknowledged.
  */
 public final class MovingWriter implements AutoCloseable {
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final int PAGE = 500;
 
-    private final Supplier<Cluster> name;
+    private final Supplier<Cluster> target;
     private final Map<String, Elastic> connections = new HashMap<>();
     private final String index;
     private final Set<Integer> acknowledged = new TreeSet<>();
@@ -27,18 +27,18 @@ public final class MovingWriter implements AutoCloseable {
     private int next;
 
     /**
-     * Begins.
+     * Starts writing.
      *
-     * @param name where the name leads to at that moment
+     * @param target returns the cluster that the name currently points to
      */
-    public MovingWriter(Supplier<Cluster> name, String index) {
-        this.name = name;
+    public MovingWriter(Supplier<Cluster> target, String index) {
+        this.target = target;
         this.index = index;
-        this.writing = Repeatedly.every("moving writer", PACE, this::write);
+        this.writing = Repeatedly.every("moving writer", INTERVAL, this::write);
     }
 
     private synchronized void write() {
-        Cluster cluster = name.get();
+        Cluster cluster = target.get();
         Elastic elastic = connections.computeIfAbsent(cluster.name(), any -> cluster.keptOpen());
         try {
             JsonNode answer =
@@ -47,16 +47,15 @@ public final class MovingWriter implements AutoCloseable {
                 acknowledged.add(next++);
             }
         } catch (IllegalStateException refused) {
-            // The same document comes again.
+            // The next call sends the same document again.
         }
     }
 
-    /** How many documents were promised to be kept. */
     public synchronized int acknowledged() {
         return acknowledged.size();
     }
 
-    /** Stops, and gives those acknowledged documents that a cluster does not have. */
+    /** Stops writing, and returns the acknowledged documents that are missing in the given cluster. */
     public List<String> missing(Elastic where) {
         close();
         List<String> missing = new ArrayList<>();

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Everything that the operator has made for a cluster, with its versions: equal footprints mean that nothing changed. */
+/** The UIDs and versions of the objects that the operator created for a cluster. Equal values mean no change. */
 public record ObjectVersions(Map<String, String> objects) {
     public ObjectVersions {
         objects = Map.copyOf(objects);
     }
 
-    /** As it is now. */
+    /** Reads the current versions. */
     public static ObjectVersions of(Cluster cluster) {
         KubernetesClient client = cluster.namespace().client();
         String namespace = cluster.namespace().name();

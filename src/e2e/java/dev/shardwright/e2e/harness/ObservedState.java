@@ -7,36 +7,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a {@link StatePoller} saw at one time.
+ * The state of a cluster that a {@link StatePoller} read at one time.
  *
- * @param pods     by name
- * @param uuid     the cluster's identity in the words of the resource's status
- * @param elastic  what Elasticsearch said; absent when no node gave all the answers
+ * @param pods    by name
+ * @param uuid    the cluster UUID in the status of the resource
+ * @param elastic the state that Elasticsearch reported; empty if one of the requests failed on all nodes
  */
-record ObservedState(Instant at, Map<String, SeenPod> pods, Optional<String> uuid, Optional<SeenElastic> elastic) {
+record ObservedState(Instant at, Map<String, PodState> pods, Optional<String> uuid, Optional<ClusterState> elastic) {
     ObservedState {
         pods = Map.copyOf(pods);
     }
 
-    /** A pod; its incarnation changes when it or one of its containers is started anew. */
-    record SeenPod(String pool, String incarnation, String version, boolean ready) {}
+    /** A pod. Its incarnation changes when the pod is replaced or one of its containers restarts. */
+    record PodState(String pool, String incarnation, String version, boolean ready) {}
 
     /** A member of the cluster. */
-    record SeenNode(String version, Set<String> roles) {
-        SeenNode {
+    record NodeState(String version, Set<String> roles) {
+        NodeState {
             roles = Set.copyOf(roles);
         }
     }
 
-    /** The cluster; settings are the persistent ones, exclusions the names that may not vote. */
-    record SeenElastic(
+    /** The state in Elasticsearch, with the persistent settings and the voting configuration exclusions. */
+    record ClusterState(
             String health,
             String uuid,
             String master,
-            Map<String, SeenNode> nodes,
+            Map<String, NodeState> nodes,
             Map<String, String> settings,
             List<String> exclusions) {
-        SeenElastic {
+        ClusterState {
             nodes = Map.copyOf(nodes);
             settings = Map.copyOf(settings);
             exclusions = List.copyOf(exclusions);

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster that is not ours: one node of OpenSearch with repository-s3, over plain HTTP, without users. */
+/** An external cluster: one OpenSearch node with repository-s3, over plain HTTP, without users. */
 public final class OpenSearch {
 
     private final TestNamespace namespace;
@@ -14,7 +14,7 @@ public final class OpenSearch {
         this.namespace = namespace;
     }
 
-    /** Puts one into the namespace, whose client "default" goes to that server with its present keys; waits for it. */
+    /** Deploys it and waits until it is ready. Its S3 client "default" uses the given server and its current keys. */
     public static OpenSearch deploy(TestNamespace namespace, S3Server s3) {
         OpenSearch cluster = new OpenSearch(namespace);
         String image = TestImage.OPENSEARCH.onNodes();
@@ -31,12 +31,12 @@ public final class OpenSearch {
         return cluster;
     }
 
-    /** Where pods of any namespace reach it. */
+    /** The URL for pods of any namespace. */
     public String url() {
         return "http://opensearch." + namespace.name() + ".svc:9200";
     }
 
-    /** The door to its API. */
+    /** A client for its API. */
     public Elastic api() {
         return Elastic.of(this::pods, () -> PodHttp.plain(namespace));
     }

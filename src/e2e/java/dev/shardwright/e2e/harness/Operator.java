@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The Deployment of the operator. Tests that run at the same time restart it one after the other. All tests must tolerate
- * a restart of a few seconds, or be {@code @Isolated}.
+ * The Deployment of the operator. Tests that run at the same time restart it one after the other. All tests must
+ * tolerate a restart of a few seconds, or be {@code @Isolated}.
  */
 public final class Operator {
     public static final String NAMESPACE = "shardwright-system";
     public static final String CONTAINER = "operator";
-    /** How the API server's audit log calls it. */
+    /** The operator's user name in the audit log of the API server. */
     public static final String USER = "system:serviceaccount:shardwright-system:shardwright-operator";
 
     private static final String DEPLOYMENT = "shardwright-operator";
@@ -38,7 +38,7 @@ public final class Operator {
         this.hosts = hosts;
     }
 
-    /** Its pods, those that are going apart. */
+    /** The operator's pods, except those that are terminating. */
     public List<Pod> pods() {
         return allPods().stream()
                 .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
@@ -54,7 +54,7 @@ public final class Operator {
                 .getItems();
     }
 
-    /** The pod that leads: the holder of the lease, or the only one there is. */
+    /** The leader: the pod that holds the lease, or the only pod. */
     public Optional<Pod> leader() {
         List<Pod> pods = pods();
         Optional<Pod> holder = leaseHolder(pods);
@@ -71,32 +71,32 @@ public final class Operator {
     }
 
     /**
-     * Kills the leader's process as the kernel's out-of-memory killer would: SIGKILL from the host, as the first process of
-     * a container ignores what comes from inside. The kubelet starts another one in its pod.
+     * Kills the leader's process as the kernel's out-of-memory killer would. Sends SIGKILL from the host, because the
+     * first process of a container ignores signals from inside it. The kubelet restarts the container in the same pod.
      */
     public void crash() {
-        victim().ifPresent(this::crash);
+        podToKill().ifPresent(this::crash);
     }
 
-    /** The same, then its pod object is deleted by force, so that the next operator is another pod. */
+    /** Like {@link #crash()}, but also force-deletes the pod, so that the next operator runs in a new pod. */
     public void kill() {
-        Pod victim = victim().orElse(null);
-        if (victim == null) {
+        Pod pod = podToKill().orElse(null);
+        if (pod == null) {
             return;
         }
-        crash(victim);
+        crash(pod);
         try {
             client.pods()
                     .inNamespace(NAMESPACE)
-                    .withName(Pods.name(victim))
+                    .withName(Pods.name(pod))
                     .withGracePeriod(0)
                     .delete();
         } catch (KubernetesClientException gone) {
-            Console.say("  its pod had gone: " + gone.getMessage());
+            Console.print("  its pod was already deleted: " + gone.getMessage());
         }
     }
 
-    /** Kills it, and waits until the next one leads. That one need not wait until the lease has expired. */
+    /** Kills the leader and waits for the next one. Deletes the lease, so that the next one can take it at once. */
     public synchronized void killAndAwaitNext() {
         awaitLeader();
         kill();
@@ -127,22 +127,22 @@ public final class Operator {
         return client.leases().inNamespace(NAMESPACE).withName(DEPLOYMENT);
     }
 
-    private Optional<Pod> victim() {
+    private Optional<Pod> podToKill() {
         return leader().or(() -> pods().stream().findFirst());
     }
 
-    private void crash(Pod victim) {
+    private void crash(Pod pod) {
         try {
-            List<String> processes = hosts.processes(victim, CONTAINER);
+            List<String> processes = hosts.processes(pod, CONTAINER);
             if (!processes.isEmpty()) {
-                hosts.run(victim.getSpec().getNodeName(), "kill -9 " + String.join(" ", processes) + " || true");
+                hosts.run(pod.getSpec().getNodeName(), "kill -9 " + String.join(" ", processes) + " || true");
             }
         } catch (IllegalStateException notStarted) {
-            Console.say("  killed before its container ran: " + notStarted.getMessage());
+            Console.print("  killed before its container ran: " + notStarted.getMessage());
         }
     }
 
-    /** Sets the number of replicas and waits until they are there. */
+    /** Sets the number of replicas and waits until they are ready. */
     public Operator scale(int replicas) {
         scaleWithoutWaiting(replicas);
         return awaitReady();
@@ -152,7 +152,6 @@ public final class Operator {
         patch(Map.of("replicas", replicas));
     }
 
-    /** The image that it runs. */
     public String image() {
         return deployment()
                 .require()
@@ -164,7 +163,7 @@ public final class Operator {
                 .getImage();
     }
 
-    /** Runs it from another image, as an upgrade does, and waits until only that one runs. */
+    /** Changes the image, as an upgrade does, and waits until all pods run the new image. */
     public Operator use(String image) {
         patchContainer("image", image);
         Waiting.until("the operator from " + image, START, () -> allPods().size() + " pods", () -> allPods().stream()
@@ -173,7 +172,7 @@ public final class Operator {
         return awaitReady();
     }
 
-    /** Sets a variable of its environment, or takes it away when {@code value} is null, and waits for it to be back. */
+    /** Sets an environment variable, or removes it if {@code value} is null, and waits until the operator is ready. */
     public synchronized Operator with(String variable, String value) {
         patchContainer(
                 "env",
@@ -203,7 +202,7 @@ public final class Operator {
                 .findFirst();
     }
 
-    /** What it has said last. */
+    /** The last lines of the log of each pod. */
     public String log(int lines) {
         StringBuilder result = new StringBuilder();
         for (Pod pod : pods()) {

@@ -36,9 +36,9 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.ssl.SSLContexts;
 
 /**
- * HTTPS requests, or plain ones, to single pods through the API server's port-forward, which works from outside of any cluster. The
- * certificate is verified; its host name can't be, as every pod is "localhost" here. Connections are kept only if asked
- * for: they are for many requests a second, and the first one after a restart of the pod fails.
+ * Sends HTTP or HTTPS requests to single pods through a port-forward, which works from outside the cluster. Verifies
+ * the certificate, but not the host name, because every pod is "localhost" here. Keeps connections open only on
+ * request: this suits many requests a second, but the first request after a restart of the pod fails.
  */
 final class PodHttp implements AutoCloseable {
     /** Slower requests are printed: they show that the machine is overloaded, before one of them times out. */
@@ -55,28 +55,32 @@ final class PodHttp implements AutoCloseable {
     private final String scheme;
     private final Optional<String> authorization;
     private final CloseableHttpClient http;
-    private final boolean keeps;
+    private final boolean keepsConnections;
     private final Map<String, LocalPortForward> kept = new ConcurrentHashMap<>();
 
     PodHttp(TestNamespace namespace, String user, String password, String authority) {
         this(namespace, user, password, authority, false);
     }
 
-    PodHttp(TestNamespace namespace, String user, String password, String authority, boolean keeps) {
-        this(namespace, "https", Optional.of(basic(user, password)), trust(authority), keeps);
+    PodHttp(TestNamespace namespace, String user, String password, String authority, boolean keepsConnections) {
+        this(namespace, "https", Optional.of(basic(user, password)), trust(authority), keepsConnections);
     }
 
-    /** Without TLS, as nobody in particular. */
+    /** Without TLS and without authentication. */
     static PodHttp plain(TestNamespace namespace) {
         return new PodHttp(namespace, "http", Optional.empty(), SSLContexts.createDefault(), false);
     }
 
     private PodHttp(
-            TestNamespace namespace, String scheme, Optional<String> authorization, SSLContext trust, boolean keeps) {
+            TestNamespace namespace,
+            String scheme,
+            Optional<String> authorization,
+            SSLContext trust,
+            boolean keepsConnections) {
         this.namespace = namespace;
         this.scheme = scheme;
         this.authorization = authorization;
-        this.keeps = keeps;
+        this.keepsConnections = keepsConnections;
         this.http = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                         .setTlsSocketStrategy(new DefaultClientTlsStrategy(
@@ -89,7 +93,7 @@ final class PodHttp implements AutoCloseable {
                 .setDefaultRequestConfig(RequestConfig.custom()
                         .setResponseTimeout(20, TimeUnit.SECONDS)
                         .build())
-                .setConnectionReuseStrategy((request, response, context) -> keeps)
+                .setConnectionReuseStrategy((request, response, context) -> keepsConnections)
                 .disableAutomaticRetries()
                 .build();
     }
@@ -99,14 +103,14 @@ final class PodHttp implements AutoCloseable {
     }
 
     boolean keepsConnections() {
-        return keeps;
+        return keepsConnections;
     }
 
     /** The body of a successful answer. */
     String send(String pod, String method, String path, String body) {
         Instant start = Instant.now();
         try {
-            if (keeps) {
+            if (keepsConnections) {
                 return exchange(kept.computeIfAbsent(pod, this::forward), pod, method, path, body);
             }
             try (LocalPortForward forward = forward(pod)) {
@@ -118,7 +122,7 @@ final class PodHttp implements AutoCloseable {
         } finally {
             Duration took = Duration.between(start, Instant.now());
             if (took.compareTo(SLOW) > 0) {
-                Console.say("  slow request: %s %s to %s took %d ms".formatted(method, path, pod, took.toMillis()));
+                Console.print("  slow request: %s %s to %s took %d ms".formatted(method, path, pod, took.toMillis()));
             }
         }
     }
@@ -137,7 +141,7 @@ final class PodHttp implements AutoCloseable {
         HttpUriRequestBase request =
                 new HttpUriRequestBase(method, URI.create(scheme + "://localhost:" + forward.getLocalPort() + path));
         authorization.ifPresent(a -> request.setHeader("Authorization", a));
-        if (!keeps && !method.equals("GET")) {
+        if (!keepsConnections && !method.equals("GET")) {
             request.setConfig(SINGLE_WRITE);
         }
         if (body != null) {
@@ -168,7 +172,7 @@ final class PodHttp implements AutoCloseable {
             try {
                 forward.close();
             } catch (IOException gone) {
-                Console.say("  a port-forward was gone: " + gone.getMessage());
+                Console.print("  a port-forward was already closed: " + gone.getMessage());
             }
         }
     }
@@ -188,7 +192,7 @@ final class PodHttp implements AutoCloseable {
         }
     }
 
-    /** The pod gave no good answer. */
+    /** The pod did not return a successful response. */
     static class Unreachable extends RuntimeException {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -198,7 +202,7 @@ final class PodHttp implements AutoCloseable {
         }
     }
 
-    /** It answered, and the answer was no. */
+    /** The pod responded with an error status. */
     static final class Refused extends Unreachable {
         @Serial
         private static final long serialVersionUID = 1L;

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.stream.Stream;
 
-/** Facts of a pod. */
+/** Reads properties of a pod. */
 public final class Pods {
     private Pods() {}
 
-    /** How often its containers were restarted, init containers too. */
+    /** The total restart count of its containers, including init containers. */
     public static int restarts(Pod pod) {
         return Stream.concat(
                         pod.getStatus().getContainerStatuses().stream(),

@@ -62,7 +62,7 @@ public final class Prometheus implements AutoCloseable {
         return new String(cluster.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip() + "/prometheus";
     }
 
-    /** Whether a query returns data now. Fails if Prometheus refuses it. */
+    /** Whether a query returns data now. Returns false if the request fails. */
     public boolean hasData(String query) {
         String address =
                 "http://127.0.0.1:" + port + "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);

@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.util.stream.Stream;
 
 /**
- * Gives each pod the CPU weight of half a core when it becomes ready. Tests start up to 20 nodes at the same time on two cores.
- * With equal weights, a node that serves another test gets a tenth of a core, and its requests time out. This has no
- * effect if the pods run on another host, or if the tests do not run as root.
+ * Gives each pod the CPU weight of half a core when it becomes ready. Tests start up to 20 nodes at the same time on
+ * two cores. With equal weights, a node that serves another test gets a tenth of a core, and its requests time out.
+ * This has no effect if the pods run on another host, or if the tests do not run as root.
  */
 final class ReadyPodsFirst implements ResourceEventHandler<Pod> {
     private static final File CGROUP_V1 = new File("/sys/fs/cgroup/cpu");
@@ -58,7 +58,7 @@ final class ReadyPodsFirst implements ResourceEventHandler<Pod> {
         try {
             Files.writeString(file.toPath(), weight);
         } catch (IOException e) {
-            Console.say("  the CPU weight of a pod stays as it is: " + e);
+            Console.print("  cannot change the CPU weight of a pod: " + e);
         }
     }
 }

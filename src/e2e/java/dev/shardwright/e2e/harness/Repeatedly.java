@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Does something again and again while a test does other things. A time that fails is said, and the next one comes. */
+/** Repeats an action in the background. If a run fails, it prints the error and continues. */
 public final class Repeatedly implements AutoCloseable {
     private static final int SECONDS_TO_END = 90;
 
@@ -21,7 +21,7 @@ public final class Repeatedly implements AutoCloseable {
         this.times = times;
     }
 
-    /** Begins at once; the interval lies between the end of one time and the beginning of the next. */
+    /** Starts at once. The interval is the time between the end of one run and the start of the next. */
     public static Repeatedly every(String what, Duration interval, Runnable action) {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(r -> {
             Thread thread = new Thread(r, what);
@@ -34,22 +34,22 @@ public final class Repeatedly implements AutoCloseable {
         return new Repeatedly(executor, schedule, times);
     }
 
-    /** How often it was done without a failure. */
+    /** The number of successful runs. */
     public int times() {
         return times.get();
     }
 
-    // An exception, or a failed wait, would end the schedule for good.
+    // An uncaught exception or assertion error would cancel all later runs.
     private static void once(String what, Runnable action, AtomicInteger times) {
         try {
             action.run();
             times.incrementAndGet();
         } catch (RuntimeException | AssertionError e) {
-            Console.say("  %s: %s".formatted(what, e));
+            Console.print("  %s: %s".formatted(what, e));
         }
     }
 
-    /** Ends it, after the time that has begun. */
+    /** Stops, and waits for the current run to end. */
     @Override
     public void close() {
         schedule.cancel(false);

@@ -17,16 +17,16 @@ public record Requests(List<Request> all) {
         all = List.copyOf(all);
     }
 
-    /** One request; {@code pod} is the one whose service account's token came with it, empty for others. */
+    /** One request. {@code pod} is the pod whose service account token it used, or empty for other clients. */
     public record Request(
             Instant at, String verb, String resource, String namespace, String name, int code, String pod) {}
 
-    /** Changes, those of leader election apart. */
+    /** Write requests, except those for leader election. */
     public Requests writes() {
         return where(r -> WRITES.contains(r.verb()) && !r.resource().startsWith("leases"));
     }
 
-    /** Reads that no cache has answered; those of leader election and of discovery apart. */
+    /** Read requests, except those for leader election and API discovery. */
     public Requests reads() {
         return where(r -> READS.contains(r.verb())
                 && !r.resource().startsWith("leases")
@@ -37,12 +37,12 @@ public record Requests(List<Request> all) {
         return where(r -> r.resource().equals("events"));
     }
 
-    /** Changes of leases: how leaders are elected. */
+    /** Write requests for leases, which are used for leader election. */
     public Requests elections() {
         return where(r -> WRITES.contains(r.verb()) && r.resource().startsWith("leases"));
     }
 
-    /** Those of one pod. */
+    /** The requests of one pod. */
     public Requests by(String pod) {
         return where(r -> r.pod().equals(pod));
     }

@@ -12,25 +12,24 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Resources of the kinds around snapshots in one namespace, as a user sees them. */
+/** The custom resources in one namespace, such as Snapshots and Restores, as a user sees them. */
 public final class Resources {
     private static final String API = "shardwright.dev/v1alpha1";
 
     private final TestNamespace namespace;
 
-    /** Those of a namespace. */
     public Resources(TestNamespace namespace) {
         this.namespace = namespace;
     }
 
-    /** Applies one, with a spec in YAML. */
+    /** Applies a resource with this spec, in YAML. */
     public Resources apply(String kind, String name, String spec) {
         namespace.apply("apiVersion: %s\nkind: %s\nmetadata:\n  name: %s\nspec:\n%s"
                 .formatted(API, kind, name, spec.indent(2)));
         return this;
     }
 
-    /** It, if it is there. */
+    /** The resource, if it exists. */
     public <R extends CustomResource<?, ?>> Optional<R> find(Class<R> kind, String name) {
         return Optional.ofNullable(namespace
                 .client()
@@ -44,7 +43,7 @@ public final class Resources {
         return find(kind, name).orElseThrow();
     }
 
-    /** Deletes it and waits until it is gone. */
+    /** Deletes the resource and waits until it no longer exists. */
     public void delete(Class<? extends CustomResource<?, ?>> kind, String name, Duration atMost) {
         namespace
                 .client()
@@ -57,7 +56,7 @@ public final class Resources {
                         .isEmpty());
     }
 
-    /** Waits until a condition has this status and this reason, and gives it. */
+    /** Waits until a condition has this status and reason, and returns it. */
     public Condition await(
             Class<? extends CustomResource<?, ?>> kind,
             String name,
@@ -76,8 +75,8 @@ public final class Resources {
         return condition(kind, name, type).orElseThrow();
     }
 
-    /** Waits by a watch, which sees the very moment: for measurements. */
-    public <R extends CustomResource<?, ?>> R awaitAtOnce(
+    /** Waits with a watch instead of polling, so that it returns without delay. Use it for measurements. */
+    public <R extends CustomResource<?, ?>> R awaitByWatch(
             Class<R> kind, String name, Predicate<R> wanted, Duration atMost) {
         return namespace
                 .client()
@@ -87,7 +86,7 @@ public final class Resources {
                 .waitUntilCondition(r -> r != null && wanted.test(r), atMost.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** All of a kind. */
+    /** All resources of a kind. */
     public <R extends CustomResource<?, ?>> List<R> all(Class<R> kind) {
         return namespace
                 .client()
@@ -97,12 +96,12 @@ public final class Resources {
                 .getItems();
     }
 
-    /** A condition, if it is told. */
+    /** The condition, if the status has it. */
     public Optional<Condition> condition(Class<? extends CustomResource<?, ?>> kind, String name, String type) {
         return find(kind, name).flatMap(r -> Conditions.find(conditions(r), type));
     }
 
-    /** How it is, in one line. */
+    /** A one-line summary of the condition of this type, or of all conditions if the type is empty. */
     public String state(Class<? extends CustomResource<?, ?>> kind, String name, String type) {
         return find(kind, name)
                 .map(r -> conditions(r).stream()

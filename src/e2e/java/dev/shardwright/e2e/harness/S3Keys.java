@@ -10,16 +10,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who may ask an S3 server: the name of a key, and the secret that requests are signed with. */
+/** Credentials for an S3 server: the access key, and the secret key that signs requests. */
 public record S3Keys(String access, String secret) {
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** A pair that nobody has had before. */
     public static S3Keys random() {
         return new S3Keys("AK" + hex(9).toUpperCase(Locale.ROOT), hex(20));
     }
 
-    /** The same key with another secret. */
+    /** The same access key with another secret key. */
     public S3Keys withWrongSecret() {
         return new S3Keys(access, hex(20));
     }
@@ -29,7 +28,7 @@ public record S3Keys(String access, String secret) {
         return Map.of("s3.client.default.access_key", access, "s3.client.default.secret_key", secret);
     }
 
-    /** The same as a Secret, for secureSettings of an ElasticCluster. */
+    /** The keystore entries as a Secret, for secureSettings of an ElasticCluster. */
     public Secret secret(String name) {
         return secret(name, secureSettings());
     }

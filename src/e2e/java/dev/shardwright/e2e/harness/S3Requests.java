@@ -21,8 +21,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Requests to an S3 server in a pod, through the API server's port-forward. They are signed the old way of S3, version 2:
- * ten lines instead of a library, and the servers of our tests take it.
+ * Sends requests to an S3 server in a pod through a port-forward. Signs them with AWS Signature Version 2, which needs
+ * no library and which the test servers accept.
  */
 final class S3Requests {
     private static final String ALGORITHM = "HmacSHA1";
@@ -40,7 +40,7 @@ final class S3Requests {
         this.port = port;
     }
 
-    /** The answer to a request without a body, whatever it is. */
+    /** Sends a request without a body, and returns the response with any status. */
     HttpResponse<String> send(S3Keys keys, String method, String path, Map<String, String> query) {
         String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
         String arguments = query.entrySet().stream()

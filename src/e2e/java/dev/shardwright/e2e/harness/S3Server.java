@@ -17,7 +17,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** An S3 server in a namespace, with one pair of keys. Its objects outlive its pod. */
+/** An S3 server in a namespace, with one pair of keys. Its objects remain when its pod is deleted. */
 public final class S3Server {
     private static final String POD = "s3-0";
     private static final int PORT = 8080;
@@ -34,70 +34,70 @@ public final class S3Server {
         this.requests = new S3Requests(namespace, POD, PORT);
     }
 
-    /** Puts one into the namespace and waits until it answers. */
+    /** Deploys a server in the namespace and waits until it is ready. */
     public static S3Server deploy(TestNamespace namespace) {
         S3Server server = new S3Server(namespace, TestImage.S3PROXY.onNodes());
         server.start();
         return server;
     }
 
-    /** Where pods of any namespace reach it. Buckets are parts of the path, not of the host name. */
+    /** The URL for pods of any namespace. It requires path-style access. */
     public String endpoint() {
         return "http://s3." + namespace.name() + ".svc";
     }
 
-    /** The keys that it takes now. */
+    /** The keys that it currently accepts. */
     public S3Keys keys() {
         return keys;
     }
 
-    /** Starts it again after {@link #stop}: with the same objects. */
+    /** Starts it again after {@link #stop}, with the same objects. */
     public void start() {
         apply(1);
         Waiting.until("the S3 server", Cluster.FORMATION, () -> "", () -> pod().filter(this::serves)
                 .isPresent());
     }
 
-    /** Takes its pod away: requests find nobody there. */
+    /** Deletes its pod, so that requests fail. */
     public void stop() {
         apply(0);
         Waiting.until("the S3 server to stop", Duration.ofMinutes(2), () -> "", () -> pod().isEmpty());
     }
 
-    /** Gives it other keys; from then on the old ones are refused. */
+    /** Replaces its keys with random ones. It then rejects the old keys. */
     public S3Keys rotate() {
         keys = S3Keys.random();
         start();
         return keys;
     }
 
-    /** Lets it take these keys and no others. */
-    public void take(S3Keys others) {
+    /** Restarts it so that it accepts only these keys. */
+    public void useKeys(S3Keys others) {
         stop();
         keys = others;
         start();
     }
 
-    /** Makes a bucket. */
+    /** Creates a bucket. */
     public S3Server bucket(String bucket) {
-        ask(keys, "PUT", "/" + bucket, Map.of());
+        send(keys, "PUT", "/" + bucket, Map.of());
         return this;
     }
 
-    /** The keys of the objects of a bucket that begin so. */
+    /** The keys of the objects in a bucket that have this prefix. */
     public List<String> objects(String bucket, String prefix) {
         List<String> objects = new ArrayList<>();
         boolean more = true;
         while (more) {
             String after = objects.isEmpty() ? "" : objects.getLast();
-            Document page = parse(ask(keys, "GET", "/" + bucket, Map.of("prefix", prefix, "marker", after)));
+            Document page = parse(send(keys, "GET", "/" + bucket, Map.of("prefix", prefix, "marker", after)));
             objects.addAll(texts(page, "Key"));
             more = texts(page, "IsTruncated").contains("true");
         }
         return objects;
     }
 
-    /** S3's code for why it refuses to list a bucket to the owner of these keys. */
+    /** The S3 error code for a request that lists the bucket with these keys. Fails if the request succeeds. */
     public String refusal(S3Keys others, String bucket) {
         HttpResponse<String> answer = requests.send(others, "GET", "/" + bucket, Map.of());
         if (answer.statusCode() < 300) {
@@ -106,8 +106,8 @@ public final class S3Server {
         return texts(parse(answer.body()), "Code").getFirst();
     }
 
-    private String ask(S3Keys who, String method, String path, Map<String, String> query) {
-        HttpResponse<String> answer = requests.send(who, method, path, query);
+    private String send(S3Keys credentials, String method, String path, Map<String, String> query) {
+        HttpResponse<String> answer = requests.send(credentials, method, path, query);
         if (answer.statusCode() >= 300) {
             throw new IllegalStateException(
                     "%d to %s %s: %s".formatted(answer.statusCode(), method, path, answer.body()));

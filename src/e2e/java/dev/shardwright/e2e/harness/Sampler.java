@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Looks at something again and again while a test does other things, and remembers the different values seen. */
+/** Reads a value repeatedly in the background, and records the distinct values. */
 public final class Sampler<T> implements AutoCloseable {
     private final Set<T> seen = new LinkedHashSet<>();
-    private final Supplier<Optional<T>> look;
-    private final Repeatedly looking;
+    private final Supplier<Optional<T>> reader;
+    private final Repeatedly sampling;
 
-    private Sampler(Duration interval, Supplier<Optional<T>> look) {
-        this.look = look;
-        this.looking = Repeatedly.every("sampler", interval, this::sample);
+    private Sampler(Duration interval, Supplier<Optional<T>> reader) {
+        this.reader = reader;
+        this.sampling = Repeatedly.every("sampler", interval, this::sample);
     }
 
-    /** Begins to look. A look that fails sees nothing. */
-    public static <T> Sampler<T> every(Duration interval, Supplier<Optional<T>> look) {
-        return new Sampler<>(interval, look);
+    /** Starts sampling. A read that fails is ignored. */
+    public static <T> Sampler<T> every(Duration interval, Supplier<Optional<T>> reader) {
+        return new Sampler<>(interval, reader);
     }
 
     /** The values seen so far, in order of their first appearance. */
@@ -31,19 +31,19 @@ public final class Sampler<T> implements AutoCloseable {
 
     private void sample() {
         try {
-            look.get().ifPresent(value -> {
+            reader.get().ifPresent(value -> {
                 synchronized (seen) {
                     seen.add(value);
                 }
             });
         } catch (RuntimeException unreachable) {
-            // Nothing seen this time: what is looked at may be down on purpose.
+            // Ignored: the test may have stopped the source on purpose.
             Thread.onSpinWait();
         }
     }
 
     @Override
     public void close() {
-        looking.close();
+        sampling.close();
     }
 }

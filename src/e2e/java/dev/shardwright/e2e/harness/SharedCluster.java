@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A cluster of three masters and two data nodes for the cases that only need one that works. It forms when the first of
- * them asks for it, and goes at the end of the run. Each case leaves it green, and holds the lock meanwhile.
+ * A cluster of three masters and two data nodes, for tests that only need a working cluster. It is created on first use
+ * and deleted at the end of the run. Each test holds the lock while it uses the cluster, and leaves it green.
  */
 public final class SharedCluster implements AutoCloseable {
     /** For {@code @ResourceLock}. */
@@ -21,8 +21,8 @@ public final class SharedCluster implements AutoCloseable {
     private Formation formation;
 
     /**
-     * What was seen while it formed: the configuration of each node, and the pods' incarnations at the moment when the
-     * last node had started.
+     * Recorded while the cluster formed: the configuration of each node, and the incarnations of the pods after the
+     * last node started.
      */
     public record Formation(Map<String, String> configurations, Map<String, String> incarnations) {
         public Formation {
@@ -39,13 +39,13 @@ public final class SharedCluster implements AutoCloseable {
         return ClusterManifest.load("five");
     }
 
-    /** The cluster, green. */
+    /** Returns the cluster when it is green. */
     public Cluster green() {
         formation();
         return cluster().awaitGreen();
     }
 
-    /** How it formed. */
+    /** Creates the cluster if necessary, and returns what was recorded while it formed. */
     public Formation formation() {
         if (formation == null) {
             namespace = TestNamespace.create(client, "shared");
@@ -54,14 +54,14 @@ public final class SharedCluster implements AutoCloseable {
         return formation;
     }
 
-    /** For cases that need the pods with which it has formed. */
+    /** For tests that need the original pods of the cluster. */
     public void discardIfRestarted() {
         if (formation != null && !cluster().incarnations().equals(formation.incarnations())) {
             discard();
         }
     }
 
-    /** Takes it away; the next case that wants it gets a new one. */
+    /** Deletes the cluster. The next test that needs it gets a new one. */
     public void discard() {
         if (namespace != null) {
             namespace.delete();
@@ -89,7 +89,7 @@ public final class SharedCluster implements AutoCloseable {
                 .map(BootstrapStatus::state)
                 .map(Enum::name)
                 .orElse("unknown");
-        Console.say("  every configuration read while the bootstrap was " + state);
+        Console.print("  every configuration read while the bootstrap was " + state);
         Formation formation = new Formation(configurations, cluster.incarnations());
         cluster.awaitGreen();
         return formation;

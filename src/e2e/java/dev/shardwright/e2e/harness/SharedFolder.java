@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 
-/** A folder that every node of a cluster sees, for repositories of type fs. */
+/** A folder that every node of a cluster mounts, for repositories of type fs. */
 public final class SharedFolder {
-    /** Where it is in every node, and what path.repo names. */
+    /** The mount path in every node, and the value of path.repo. */
     public static final String PATH = "/snapshots";
 
     private static final String NAME = "snapshots";
@@ -25,8 +25,9 @@ public final class SharedFolder {
     private SharedFolder() {}
 
     /**
-     * Makes the claim, which can be mounted by every pod of the namespace. E2E_RWX_STORAGE_CLASS names a storage class for
-     * that; the default is the one of dev/cluster. Without any, the volume is on one Kubernetes node, and so are all pods.
+     * Creates a volume claim that every pod of the namespace can mount. E2E_RWX_STORAGE_CLASS names its storage class.
+     * The default is the class "shared" of dev/cluster. Without either, the volume and all pods are on one Kubernetes
+     * node.
      */
     public static SharedFolder in(TestNamespace namespace) {
         Optional<String> storageClass = Optional.ofNullable(System.getenv("E2E_RWX_STORAGE_CLASS"))
@@ -54,7 +55,7 @@ public final class SharedFolder {
         return new SharedFolder();
     }
 
-    /** The cluster with the folder in every node. */
+    /** Returns a copy of the manifest that mounts the folder in every node. */
     public ClusterManifest mountedBy(ClusterManifest cluster) {
         ClusterManifest mounted = cluster.with(
                 m -> m.spec().withObject("/config").putArray("path.repo").add(PATH));

@@ -2,9 +2,9 @@ package dev.shardwright.e2e.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.e2e.harness.ObservedState.SeenElastic;
-import dev.shardwright.e2e.harness.ObservedState.SeenNode;
-import dev.shardwright.e2e.harness.ObservedState.SeenPod;
+import dev.shardwright.e2e.harness.ObservedState.ClusterState;
+import dev.shardwright.e2e.harness.ObservedState.NodeState;
+import dev.shardwright.e2e.harness.ObservedState.PodState;
 import dev.shardwright.kubernetes.ElasticVersion;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,70 +20,70 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a {@link StatePoller} has seen: what was never, or always, so. */
+/** Assertions on the states that a {@link StatePoller} observed. */
 public final class StateHistory {
     private static final String MASTER = "master";
 
-    private final List<ObservedState> moments;
+    private final List<ObservedState> states;
 
-    StateHistory(List<ObservedState> moments) {
-        assertThat(moments).as("looks taken").isNotEmpty();
-        this.moments = List.copyOf(moments);
+    StateHistory(List<ObservedState> states) {
+        assertThat(states).as("observed states").isNotEmpty();
+        this.states = List.copyOf(states);
     }
 
-    /** At no moment was a primary missing. */
+    /** Asserts that the health was never red. */
     public StateHistory neverRed() {
         assertThat(elastic().filter(e -> "red".equals(e.health())).toList())
-                .as("moments in which the cluster was red")
+                .as("states in which the cluster was red")
                 .isEmpty();
         return this;
     }
 
-    /** One identity all along, in the status and in Elasticsearch; and it was seen. */
+    /** Asserts that the status and Elasticsearch together reported exactly one cluster UUID. */
     public StateHistory oneUuid() {
-        Set<String> seen = elastic().map(SeenElastic::uuid).collect(Collectors.toSet());
-        moments.forEach(m -> m.uuid().ifPresent(seen::add));
+        Set<String> seen = elastic().map(ClusterState::uuid).collect(Collectors.toSet());
+        states.forEach(m -> m.uuid().ifPresent(seen::add));
         assertThat(seen).as("UUIDs seen").hasSize(1);
         return this;
     }
 
-    /** Elasticsearch had a master-eligible member in every moment in which it answered. */
+    /** Asserts that every answer of Elasticsearch listed a master-eligible node. */
     public StateHistory neverWithoutMasters() {
         assertThat(elastic()
                         .filter(e -> e.nodes().values().stream()
                                 .noneMatch(n -> n.roles().contains(MASTER)))
                         .toList())
-                .as("moments without a master-eligible node")
+                .as("states without a master-eligible node")
                 .isEmpty();
         return this;
     }
 
-    /** No dedicated master ran a later version than any data node, neither as a pod nor as a member. */
+    /** Asserts that no dedicated master ran a newer version than any other node. Checks pods and cluster members. */
     public StateHistory noMasterNewerThanData(String masterPool) {
-        for (ObservedState moment : moments) {
+        for (ObservedState state : states) {
             noneNewer(
-                    moment,
-                    moment.pods().values().stream()
+                    state,
+                    state.pods().values().stream()
                             .filter(p -> p.pool().equals(masterPool))
-                            .map(SeenPod::version),
-                    moment.pods().values().stream()
+                            .map(PodState::version),
+                    state.pods().values().stream()
                             .filter(p -> !p.pool().equals(masterPool))
-                            .map(SeenPod::version));
-            moment.elastic()
+                            .map(PodState::version));
+            state.elastic()
                     .map(e -> e.nodes().values())
                     .ifPresent(nodes -> noneNewer(
-                            moment,
+                            state,
                             nodes.stream()
                                     .filter(n -> n.roles().contains(MASTER))
-                                    .map(SeenNode::version),
+                                    .map(NodeState::version),
                             nodes.stream()
                                     .filter(n -> !n.roles().contains(MASTER))
-                                    .map(SeenNode::version)));
+                                    .map(NodeState::version)));
         }
         return this;
     }
 
-    private static void noneNewer(ObservedState moment, Stream<String> masters, Stream<String> others) {
+    private static void noneNewer(ObservedState state, Stream<String> masters, Stream<String> others) {
         Comparator<ElasticVersion> order = Comparator.naturalOrder();
         Optional<ElasticVersion> newest =
                 masters.flatMap(v -> ElasticVersion.parse(v).stream()).max(order);
@@ -91,28 +91,28 @@ public final class StateHistory {
                 others.flatMap(v -> ElasticVersion.parse(v).stream()).min(order);
         if (newest.isPresent() && oldest.isPresent()) {
             assertThat(newest.get())
-                    .as("newest master against the oldest other node at " + moment.at())
+                    .as("newest master compared with the oldest other node at " + state.at())
                     .isLessThanOrEqualTo(oldest.get());
         }
     }
 
-    /** None of these pods was started anew, as long as it was there. */
+    /** Asserts that none of these pods was restarted or replaced. */
     public StateHistory neverRestarted(Predicate<String> names) {
         Map<String, Set<String>> incarnations = incarnations(names);
-        assertThat(incarnations).as("pods watched").isNotEmpty();
+        assertThat(incarnations).as("observed pods").isNotEmpty();
         assertThat(incarnations)
                 .allSatisfy((pod, seen) -> assertThat(seen).as(pod).hasSize(1));
         return this;
     }
 
-    /** How often pods of these names were started anew, all together. */
+    /** The total number of restarts and replacements of these pods. */
     public int restarts(Predicate<String> names) {
         return incarnations(names).values().stream().mapToInt(s -> s.size() - 1).sum();
     }
 
     private Map<String, Set<String>> incarnations(Predicate<String> names) {
         Map<String, Set<String>> incarnations = new TreeMap<>();
-        moments.forEach(m -> m.pods().forEach((name, pod) -> {
+        states.forEach(m -> m.pods().forEach((name, pod) -> {
             if (names.test(name)) {
                 incarnations.computeIfAbsent(name, n -> new HashSet<>()).add(pod.incarnation());
             }
@@ -120,29 +120,29 @@ public final class StateHistory {
         return incarnations;
     }
 
-    /** At no moment were more than so many of these pods not ready, or gone. */
-    public StateHistory neverDown(int more, Set<String> pods) {
-        for (ObservedState moment : moments) {
+    /** Asserts that at most {@code limit} of these pods were unready or missing at the same time. */
+    public StateHistory neverDown(int limit, Set<String> pods) {
+        for (ObservedState state : states) {
             Set<String> down = new TreeSet<>(pods);
             down.removeIf(name ->
-                    moment.pods().containsKey(name) && moment.pods().get(name).ready());
-            assertThat(down).as("pods down at " + moment.at()).hasSizeLessThanOrEqualTo(more);
+                    state.pods().containsKey(name) && state.pods().get(name).ready());
+            assertThat(down).as("pods down at " + state.at()).hasSizeLessThanOrEqualTo(limit);
         }
         return this;
     }
 
-    /** There was a moment in which all of these nodes were members. */
+    /** Asserts that all of these nodes were cluster members at the same time, at least once. */
     public StateHistory sawTogether(String... nodes) {
         assertThat(elastic().map(e -> e.nodes().keySet()))
-                .as("members, moment by moment")
+                .as("members in each state")
                 .anySatisfy(members -> assertThat(members).contains(nodes));
         return this;
     }
 
-    /** In every moment in which Elasticsearch answered, at least so many nodes were members. */
+    /** Asserts that every answer of Elasticsearch listed at least this number of nodes. */
     public StateHistory neverFewerMembers(int nodes) {
         assertThat(elastic().map(e -> e.nodes().keySet()))
-                .as("members, moment by moment")
+                .as("members in each state")
                 .allSatisfy(members -> assertThat(members).hasSizeGreaterThanOrEqualTo(nodes));
         return this;
     }
@@ -151,13 +151,13 @@ public final class StateHistory {
     public Duration longestWithoutMaster() {
         Duration longest = Duration.ZERO;
         Instant last = null;
-        for (ObservedState moment : moments) {
-            boolean master = moment.elastic().filter(e -> !e.master().isEmpty()).isPresent();
+        for (ObservedState state : states) {
+            boolean master = state.elastic().filter(e -> !e.master().isEmpty()).isPresent();
             if (last != null) {
-                Duration since = Duration.between(last, moment.at());
+                Duration since = Duration.between(last, state.at());
                 longest = since.compareTo(longest) > 0 ? since : longest;
             }
-            last = master ? moment.at() : last;
+            last = master ? state.at() : last;
         }
         return longest;
     }
@@ -167,7 +167,7 @@ public final class StateHistory {
         return elastic().anyMatch(e -> e.settings().containsKey(setting));
     }
 
-    private Stream<SeenElastic> elastic() {
-        return moments.stream().flatMap(m -> m.elastic().stream());
+    private Stream<ClusterState> elastic() {
+        return states.stream().flatMap(m -> m.elastic().stream());
     }
 }

@@ -4,40 +4,40 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks at a cluster every second. */
+/** Reads the state of a cluster every second. */
 final class StatePoller implements AutoCloseable {
-    private final List<ObservedState> moments = new ArrayList<>();
+    private final List<ObservedState> states = new ArrayList<>();
     private final Elastic elastic;
-    private final StateReader look;
-    private final Repeatedly looking;
+    private final StateReader reader;
+    private final Repeatedly polling;
 
     private StatePoller(Cluster cluster) {
         this.elastic = cluster.keptOpen();
-        this.look = new StateReader(cluster, elastic);
-        this.looking = Repeatedly.every("watch", Duration.ofSeconds(1), this::look);
+        this.reader = new StateReader(cluster, elastic);
+        this.polling = Repeatedly.every("state poller", Duration.ofSeconds(1), this::poll);
     }
 
     static StatePoller start(Cluster cluster) {
         return new StatePoller(cluster);
     }
 
-    private void look() {
-        ObservedState moment = look.now();
-        synchronized (moments) {
-            moments.add(moment);
+    private void poll() {
+        ObservedState state = reader.read();
+        synchronized (states) {
+            states.add(state);
         }
     }
 
-    /** What it has seen so far. */
-    StateHistory seen() {
-        synchronized (moments) {
-            return new StateHistory(moments);
+    /** The states observed so far. */
+    StateHistory history() {
+        synchronized (states) {
+            return new StateHistory(states);
         }
     }
 
     @Override
     public void close() {
-        looking.close();
+        polling.close();
         elastic.close();
     }
 }

@@ -2,9 +2,9 @@ package dev.shardwright.e2e.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.e2e.harness.ObservedState.SeenElastic;
-import dev.shardwright.e2e.harness.ObservedState.SeenNode;
-import dev.shardwright.e2e.harness.ObservedState.SeenPod;
+import dev.shardwright.e2e.harness.ObservedState.ClusterState;
+import dev.shardwright.e2e.harness.ObservedState.NodeState;
+import dev.shardwright.e2e.harness.ObservedState.PodState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** One look at a cluster, from Kubernetes and from Elasticsearch. */
+/** Reads the current state of a cluster from Kubernetes and from Elasticsearch. */
 final class StateReader {
     private static final String STATE = "/_cluster/state/metadata,master_node?master_timeout=2s"
             + "&filter_path=cluster_uuid,master_node,metadata.cluster_coordination.voting_config_exclusions";
@@ -35,12 +35,12 @@ final class StateReader {
         this.elastic = elastic;
     }
 
-    ObservedState now() {
-        Map<String, SeenPod> pods = new TreeMap<>();
+    ObservedState read() {
+        Map<String, PodState> pods = new TreeMap<>();
         for (Pod pod : cluster.pods()) {
             pods.put(
                     Pods.name(pod),
-                    new SeenPod(
+                    new PodState(
                             pod.getMetadata().getLabels().get(Labels.POOL),
                             Pods.uid(pod) + " restarts=" + Pods.restarts(pod),
                             version(pod),
@@ -50,13 +50,13 @@ final class StateReader {
                 Instant.now(), pods, cluster.status().map(ElasticClusterStatus::clusterUUID), elasticsearch());
     }
 
-    private Optional<SeenElastic> elasticsearch() {
+    private Optional<ClusterState> elasticsearch() {
         try {
             JsonNode state = elastic.get(STATE);
             JsonNode nodes = elastic.get(NODES).path("nodes");
             String master =
                     nodes.path(state.path("master_node").asText()).path("name").asText();
-            return Optional.of(new SeenElastic(
+            return Optional.of(new ClusterState(
                     elastic.get(HEALTH).path("status").asText(),
                     state.path("cluster_uuid").asText(),
                     master,
@@ -68,14 +68,14 @@ final class StateReader {
         }
     }
 
-    private static Map<String, SeenNode> members(JsonNode nodes) {
-        Map<String, SeenNode> members = new TreeMap<>();
+    private static Map<String, NodeState> members(JsonNode nodes) {
+        Map<String, NodeState> members = new TreeMap<>();
         for (JsonNode node : nodes) {
             Set<String> roles = new HashSet<>();
             node.path("roles").forEach(role -> roles.add(role.asText()));
             members.put(
                     node.path("name").asText(),
-                    new SeenNode(node.path("version").asText(), roles));
+                    new NodeState(node.path("version").asText(), roles));
         }
         return members;
     }
@@ -90,7 +90,7 @@ final class StateReader {
         return settings;
     }
 
-    /** The names of the nodes that may not vote. */
+    /** The names of the nodes in the voting configuration exclusions. */
     static List<String> exclusions(Elastic elastic) {
         return exclusions(elastic.get(STATE));
     }

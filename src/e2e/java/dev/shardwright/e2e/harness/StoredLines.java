@@ -23,7 +23,7 @@ public final class StoredLines {
 
     private StoredLines() {}
 
-    /** Reads all lines of these sources. An answer that is not complete is an error. */
+    /** Reads all lines of these sources. Fails if a response is incomplete. */
     public static StoredLines of(Elastic elastic, Set<String> sources) {
         StoredLines lines = new StoredLines();
         elastic.send("POST", "/" + LogStack.INDICES + "/_refresh", null);
@@ -66,7 +66,7 @@ public final class StoredLines {
                 .collect(Collectors.joining(", ", "{\"bool\": {\"should\": [", "]}}"));
     }
 
-    /** Reads the lines of these sources when all accepted ones are there, or after that time. */
+    /** Reads the lines of these sources when all accepted lines are stored, or after the timeout. */
     public static StoredLines await(LogStack stack, Map<String, Integer> accepted, Duration atMost) {
         Elastic elastic = stack.elasticsearch().elastic();
         long wanted = accepted.values().stream().mapToLong(Integer::longValue).sum();
@@ -97,12 +97,12 @@ public final class StoredLines {
         }
     }
 
-    /** How many different lines of a source there are. */
+    /** The number of distinct lines of a source. */
     public int count(String source) {
         return numbers(source).cardinality();
     }
 
-    /** The lines from 1 to the last accepted one that are not there. */
+    /** The lines from 1 to the last accepted one that are not stored. */
     public List<Integer> missing(String source, int accepted) {
         BitSet missing = new BitSet();
         missing.set(1, accepted + 1);
@@ -110,7 +110,7 @@ public final class StoredLines {
         return missing.stream().boxed().toList();
     }
 
-    /** The lines that are there more than once. */
+    /** The lines that are stored more than once. */
     public List<Integer> repeated(String source) {
         return repeated.getOrDefault(source, List.of());
     }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Files of src/e2e/resources with gaps. */
+/** Fills in the placeholders in files of src/e2e/resources. */
 final class Template {
     private static final Path FOLDER = Path.of("src", "e2e", "resources");
 

@@ -8,10 +8,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** What a whole run has one of. Of the tests, or of the benchmark. */
+/** The objects that are shared by a whole run of the tests or of the benchmark. */
 public final class TestEnvironment implements AutoCloseable {
-    /** Closing a port-forward, and an API version alpha, are nothing to warn of. */
-    private static final List<Logger> TOO_LOUD = Stream.of(
+    /** These loggers print needless warnings about closed port-forwards and alpha API versions. */
+    private static final List<Logger> SILENCED = Stream.of(
                     "io.fabric8.kubernetes.client.vertx.VertxWebSocket",
                     "io.fabric8.kubernetes.client.dsl.internal.PortForwarderWebsocketListener",
                     "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils")
@@ -19,7 +19,7 @@ public final class TestEnvironment implements AutoCloseable {
             .toList();
 
     static {
-        TOO_LOUD.forEach(logger -> logger.setLevel(Level.OFF));
+        SILENCED.forEach(logger -> logger.setLevel(Level.OFF));
     }
 
     private final KubernetesClient client = new KubernetesClientBuilder()
@@ -60,7 +60,7 @@ public final class TestEnvironment implements AutoCloseable {
         return shared;
     }
 
-    /** For namespaces; whoever asked closes it. */
+    /** The caller must close the result. */
     public TestNamespaces namespaces() {
         return new TestNamespaces(client);
     }
@@ -70,7 +70,7 @@ public final class TestEnvironment implements AutoCloseable {
         return TestNamespace.open();
     }
 
-    /** Removes what is left of the run. */
+    /** Deletes the remaining namespaces of the run. */
     @Override
     public void close() {
         shared.close();

@@ -16,16 +16,16 @@ enum TestImage {
     }
 
     /**
-     * What to write into a pod: the name that E2E_S3PROXY_IMAGE or E2E_OPENSEARCH_IMAGE says, or else that of the image which
-     * the nodes of a Kubernetes of dev/ are given. Anywhere else the test ends as skipped.
+     * The image reference for a pod: the value of E2E_S3PROXY_IMAGE or E2E_OPENSEARCH_IMAGE, or else the image that
+     * this method loads onto the nodes of a Kubernetes of dev/. Skips the test if neither is available.
      */
     String onNodes() {
         String variable = "E2E_" + name() + "_IMAGE";
-        Optional<String> elsewhere = Optional.ofNullable(System.getenv(variable));
-        if (elsewhere.isEmpty()) {
+        Optional<String> configured = Optional.ofNullable(System.getenv(variable));
+        if (configured.isEmpty()) {
             Assumptions.assumeTrue(LocalKubernetes.isTarget(), variable + " names no image that the nodes can pull");
             LocalKubernetes.load(name().toLowerCase(Locale.ROOT));
         }
-        return elsewhere.orElse(reference);
+        return configured.orElse(reference);
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Assumptions;
 
-/** A namespace of a test's own. */
+/** A namespace that belongs to one test. */
 public final class TestNamespace implements AutoCloseable {
     private static final List<TestNamespace> OPEN = new CopyOnWriteArrayList<>();
     private static final List<TestNamespace> DELETED = new CopyOnWriteArrayList<>();
@@ -50,12 +50,12 @@ public final class TestNamespace implements AutoCloseable {
         return namespace;
     }
 
-    /** Removes what a run that was cut off has left. */
+    /** Deletes the namespaces that an interrupted run left behind. */
     static void sweep(KubernetesClient client) {
         for (Namespace left : client.namespaces().withLabel(LABEL).list().getItems()) {
             TestNamespace namespace =
                     new TestNamespace(client, left.getMetadata().getName());
-            Console.say("left over by an earlier run: namespace " + namespace.name);
+            Console.print("left over by an earlier run: namespace " + namespace.name);
             OPEN.add(namespace);
             namespace.close();
         }
@@ -83,8 +83,8 @@ public final class TestNamespace implements AutoCloseable {
         return this;
     }
 
-    /** Ends the test as skipped where the default storage class cannot grow volumes. */
-    public TestNamespace requireGrowingVolumes() {
+    /** Skips the test if the default storage class does not allow volume expansion. */
+    public TestNamespace requireVolumeExpansion() {
         boolean growing = client.storage().v1().storageClasses().list().getItems().stream()
                 .filter(c -> "true"
                         .equals(c.getMetadata().getAnnotations().get("storageclass.kubernetes.io/is-default-class")))
@@ -99,14 +99,14 @@ public final class TestNamespace implements AutoCloseable {
         return new Cluster(this, manifest.name());
     }
 
-    /** Applies any objects; those that name no namespace go here. */
+    /** Applies objects of any kind. Objects without a namespace are created in this one. */
     public List<HasMetadata> apply(String yaml) {
         List<HasMetadata> items = client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .items();
         return items.stream().map(this::apply).toList();
     }
 
-    /** Applies one object; if it names no namespace, here. */
+    /** Applies one object, in this namespace if it names no other. */
     public HasMetadata apply(HasMetadata item) {
         String namespace = item.getMetadata().getNamespace();
         boolean clusterWide = "Namespace".equals(item.getKind());
@@ -115,7 +115,7 @@ public final class TestNamespace implements AutoCloseable {
         return placed.fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     }
 
-    /** The text in a Secret. */
+    /** The decoded value of a key in a Secret. */
     public String secret(String secret, String key) {
         String encoded = client.secrets()
                 .inNamespace(name)
@@ -126,12 +126,13 @@ public final class TestNamespace implements AutoCloseable {
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
-    /** The cluster of that name. */
     public Cluster cluster(String cluster) {
         return new Cluster(this, cluster);
     }
 
-    /** Another namespace, made by what was applied here; closing it removes it. This one, if the name says so. */
+    /**
+     * Returns this namespace if it has this name, or else one that a manifest created. Closing the result deletes it.
+     */
     public TestNamespace in(String namespace) {
         if (name.equals(namespace)) {
             return this;
@@ -169,8 +170,8 @@ public final class TestNamespace implements AutoCloseable {
                 .filter(m ->
                         m.getStatus() != null && !m.getStatus().blockedIndices().isEmpty())
                 .forEach(this::forceDeletion);
-        // Pods first: a namespace that is deleted over running pods is looked at again only after half of their grace
-        // period. Nobody needs their data any more, so they get no time to stop.
+        // Delete the pods first: if a deleted namespace has running pods, Kubernetes checks it again only after half of
+        // their grace period. Their data is no longer needed, so they get a grace period of one second.
         client.resources(Kibana.class).inNamespace(name).delete();
         client.resources(ElasticCluster.class).inNamespace(name).delete();
         client.apps().statefulSets().inNamespace(name).delete();

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the namespaces of a test and removes them, and everything in them, when the test is over. */
+/** Creates the namespaces of a test, and deletes them when the test ends. */
 public final class TestNamespaces implements AutoCloseable {
     private final KubernetesClient client;
     private final List<TestNamespace> namespaces = new ArrayList<>();
@@ -13,14 +13,14 @@ public final class TestNamespaces implements AutoCloseable {
         this.client = client;
     }
 
-    /** A new, empty namespace whose name begins so. */
+    /** Creates a namespace with this prefix in its name. */
     public TestNamespace open(String prefix) {
         TestNamespace namespace = TestNamespace.create(client, prefix);
         namespaces.add(namespace);
         return namespace;
     }
 
-    /** A namespace that exists, and stays. */
+    /** An existing namespace, which is not deleted afterwards. */
     public TestNamespace existing(String name) {
         return new TestNamespace(client, name);
     }

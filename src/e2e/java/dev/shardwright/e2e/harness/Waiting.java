@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Waits for a condition and says every 15 seconds how far it is. */
+/** Waits for a condition and prints the progress every 15 seconds. */
 public final class Waiting {
     private static final Duration POLL = Duration.ofMillis(500);
-    /** After so many polls they get slower: they take processor time from the pods that the test waits for. */
+    /** Polling slows down after this number of polls, because it takes CPU time from the pods under test. */
     private static final int QUICK_POLLS = Integer.getInteger("e2e.quick-polls", 10);
 
     private static final Duration SLOW_POLL = Duration.ofMillis(1500);
@@ -19,7 +19,7 @@ public final class Waiting {
 
     private Waiting() {}
 
-    /** Waits until it is done. A call that fails counts as not done: the cluster may be restarting. */
+    /** Waits until the condition is true. An exception counts as false, because the cluster may be restarting. */
     public static void until(String what, Duration atMost, Supplier<String> progress, Callable<Boolean> done) {
         Reporter reporter = new Reporter(what, progress);
         try {
@@ -30,11 +30,11 @@ public final class Waiting {
                     .until(() -> reporter.check(done));
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
-                    "gave up after %s s waiting for %s: %s".formatted(atMost.toSeconds(), what, reporter.state()), e);
+                    "timed out after %s s waiting for %s: %s".formatted(atMost.toSeconds(), what, reporter.state()), e);
         }
     }
 
-    /** Checks that it stays so for that long. */
+    /** Asserts that the condition stays true for this time. */
     public static void during(String what, Duration time, Supplier<String> progress, Callable<Boolean> holds) {
         Reporter reporter = new Reporter(what, progress);
         Instant end = Instant.now().plus(time);
@@ -44,13 +44,13 @@ public final class Waiting {
                 .pollInterval(POLL.multipliedBy(4))
                 .until(() -> {
                     if (!reporter.check(holds)) {
-                        throw new AssertionError("did not stay so: " + what + ": " + reporter.state());
+                        throw new AssertionError("no longer true: " + what + ": " + reporter.state());
                     }
                     return Instant.now().isAfter(end);
                 });
     }
 
-    /** Whether it is done within that time: for random moments, where not done is no failure. */
+    /** Whether the condition becomes true within this time. A timeout does not fail the test. */
     public static boolean within(Duration time, Callable<Boolean> done) {
         try {
             Awaitility.await()
@@ -81,7 +81,7 @@ public final class Waiting {
             Instant now = Instant.now();
             if (Duration.between(reported, now).compareTo(PROGRESS) >= 0) {
                 reported = now;
-                Console.say("  %4d s  waiting for %s: %s"
+                Console.print("  %4d s  waiting for %s: %s"
                         .formatted(Duration.between(began, now).toSeconds(), what, state()));
             }
             try {

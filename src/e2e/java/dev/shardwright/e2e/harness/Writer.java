@@ -10,22 +10,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * An application that goes on writing whatever happens to the cluster: some ten documents a second, under ids of its own.
- * A document that is not acknowledged is sent again, to another node if need be, until it is. At the end every
- * acknowledged one is read back.
+ * Writes about ten documents a second to each index, with explicit ids. Sends a document again, to another node if
+ * necessary, until it is acknowledged. At the end, it reads every acknowledged document back.
  */
 public final class Writer implements AutoCloseable {
-    private static final Duration PACE = Duration.ofMillis(250);
-    private static final int AT_ONCE = 3;
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final int BATCH_SIZE = 3;
     private static final int CREATED = 201;
 
     private final Elastic elastic;
     private final List<WrittenIndex> indices;
-    private final List<Document> open = new ArrayList<>();
+    private final List<Document> pending = new ArrayList<>();
     private final Repeatedly writing;
     private Duration longestWait = Duration.ZERO;
 
-    /** One that is on its way. */
+    /** A document that is not acknowledged yet. */
     private record Document(WrittenIndex index, int id, Instant since) {
         String line() {
             return "{\"index\":{\"_index\":\"%s\",\"_id\":\"%d\"}}%n%s%n"
@@ -40,10 +39,10 @@ public final class Writer implements AutoCloseable {
     private Writer(Cluster cluster, List<WrittenIndex> indices) {
         this.elastic = cluster.keptOpen();
         this.indices = indices;
-        this.writing = Repeatedly.every("writer", PACE, this::write);
+        this.writing = Repeatedly.every("writer", INTERVAL, this::write);
     }
 
-    /** Makes the indices, and begins to write to all of them. */
+    /** Creates the indices and starts writing to all of them. */
     static Writer start(Cluster cluster, List<WrittenIndex> indices) {
         Elastic elastic = cluster.elastic();
         indices.forEach(i -> i.create(elastic));
@@ -52,12 +51,12 @@ public final class Writer implements AutoCloseable {
 
     private synchronized void write() {
         for (WrittenIndex index : indices) {
-            long waiting = open.stream().filter(d -> d.index() == index).count();
-            for (long i = waiting; i < AT_ONCE; i++) {
-                open.add(new Document(index, index.next(), Instant.now()));
+            long waiting = pending.stream().filter(d -> d.index() == index).count();
+            for (long i = waiting; i < BATCH_SIZE; i++) {
+                pending.add(new Document(index, index.next(), Instant.now()));
             }
         }
-        String body = open.stream().map(Document::line).collect(Collectors.joining());
+        String body = pending.stream().map(Document::line).collect(Collectors.joining());
         try {
             acknowledge(elastic.send(
                     "POST", "/_bulk?timeout=5s&filter_path=items.*._index,items.*._id,items.*.status", body));
@@ -66,7 +65,7 @@ public final class Writer implements AutoCloseable {
         }
     }
 
-    /** Only those count that the answer names with a good status. */
+    /** A document is acknowledged only if the response lists it with a success status. */
     private void acknowledge(JsonNode answer) {
         TreeMap<String, Integer> status = new TreeMap<>();
         answer.path("items").forEach(item -> {
@@ -76,7 +75,7 @@ public final class Writer implements AutoCloseable {
                     result.path("status").asInt());
         });
         longestWait = longest();
-        open.removeIf(d -> {
+        pending.removeIf(d -> {
             int code = status.getOrDefault(d.index().name() + "/" + d.id(), 0);
             boolean acknowledged = code == CREATED || code == 200;
             if (acknowledged) {
@@ -87,20 +86,20 @@ public final class Writer implements AutoCloseable {
     }
 
     private Duration longest() {
-        return open.stream().map(Document::waited).reduce(longestWait, (a, b) -> a.compareTo(b) > 0 ? a : b);
+        return pending.stream().map(Document::waited).reduce(longestWait, (a, b) -> a.compareTo(b) > 0 ? a : b);
     }
 
-    /** How many documents the cluster has promised to keep so far. */
+    /** The number of acknowledged documents so far. */
     public synchronized int acknowledged() {
-        return indices.stream().mapToInt(WrittenIndex::promised).sum();
+        return indices.stream().mapToInt(WrittenIndex::acknowledgedCount).sum();
     }
 
-    /** The longest time that a document has waited for its acknowledgement: how long an application could not write. */
+    /** The longest time that a document waited for its acknowledgement, which is the longest write outage. */
     public synchronized Duration longestWait() {
         return longest();
     }
 
-    /** Stops, reads every acknowledged document back, and gives those that are not there as they were written. */
+    /** Stops writing, and returns the acknowledged documents that are missing or changed. */
     public List<String> missing() {
         writing.close();
         Function<WrittenIndex, List<String>> missing = index -> index.missing(elastic);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
-/** An index that a {@link Writer} writes to, and what of it was acknowledged. */
+/** An index that a {@link Writer} writes to, with the ids of its acknowledged documents. */
 public final class WrittenIndex {
     private static final int PAGE = 500;
     private static final Duration COPIES = Duration.ofMinutes(2);
@@ -39,7 +39,7 @@ public final class WrittenIndex {
         return name;
     }
 
-    /** Makes it, and waits until all its copies are there: only then is a loss of one no loss of data. */
+    /** Creates the index and waits until all shard copies are started. Before that, losing one copy can lose data. */
     void create(Elastic elastic) {
         elastic.send(
                 "PUT",
@@ -57,18 +57,18 @@ public final class WrittenIndex {
         acknowledged.set(id);
     }
 
-    int promised() {
+    int acknowledgedCount() {
         return acknowledged.cardinality();
     }
 
-    /** What a document says: it can be told from the id alone whether it is whole. */
+    /** The content of a document. It depends only on the index and the id, so it can be verified later. */
     String content(int id) {
         CRC32 check = new CRC32();
         check.update(id);
         return "{\"n\":%d,\"check\":\"%s-%d\"}".formatted(id, name, check.getValue());
     }
 
-    /** The acknowledged documents that are not there as they were written, found by reading each by its id. */
+    /** Reads each acknowledged document by its id, and returns those that are missing or changed. */
     List<String> missing(Elastic elastic) {
         elastic.send("POST", "/" + name + "/_refresh", null);
         List<String> missing = new ArrayList<>();

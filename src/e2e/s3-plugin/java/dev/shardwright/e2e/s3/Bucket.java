@@ -18,15 +18,15 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** A bucket, in terms of whole objects. Every method throws an IOException with S3's own error as its cause. */
+/** Reads and writes objects in a bucket. If a request fails, the IOException has the S3 error as its cause. */
 record Bucket(Supplier<S3Client> client, String name) {
-    private static final int MOST_AT_ONCE = 1000;
+    private static final int MAX_BATCH_SIZE = 1000;
 
-    /** What is below a prefix: the objects, and the prefixes of those that lie deeper. */
+    /** The objects under a prefix, and the common prefixes of deeper objects. */
     record Listing(List<S3Object> objects, List<String> prefixes) {}
 
     boolean has(String key) throws IOException {
-        return ask("Unable to check if object [" + key + "] exists", s3 -> {
+        return send("Unable to check if object [" + key + "] exists", s3 -> {
             try {
                 s3.headObject(r -> r.bucket(name).key(key));
                 return true;
@@ -36,7 +36,7 @@ record Bucket(Supplier<S3Client> client, String name) {
         });
     }
 
-    /** The content from a byte on, which the caller closes; up to a byte if one is given. */
+    /** Reads the bytes from {@code from} to {@code to}, or to the end. The caller must close the stream. */
     InputStream read(String key, long from, Optional<Long> to) throws IOException {
         String range = "bytes=" + from + "-" + to.map(String::valueOf).orElse("");
         try {
@@ -55,13 +55,13 @@ record Bucket(Supplier<S3Client> client, String name) {
     }
 
     void write(String key, byte[] content) throws IOException {
-        ask(
+        send(
                 "Unable to upload object [" + key + "] using a single upload",
                 s3 -> s3.putObject(r -> r.bucket(name).key(key), RequestBody.fromBytes(content)));
     }
 
     Listing list(String prefix, boolean deep) throws IOException {
-        return ask("Unable to list objects below [" + prefix + "]", s3 -> {
+        return send("Unable to list objects below [" + prefix + "]", s3 -> {
             Listing all = new Listing(new ArrayList<>(), new ArrayList<>());
             for (ListObjectsV2Response page :
                     s3.listObjectsV2Paginator(r -> r.bucket(name).prefix(prefix).delimiter(deep ? null : "/"))) {
@@ -72,13 +72,13 @@ record Bucket(Supplier<S3Client> client, String name) {
         });
     }
 
-    /** Deletes those objects; one that is not there counts as deleted. */
+    /** Deletes these objects. An object that does not exist counts as deleted. */
     void delete(List<String> keys) throws IOException {
-        for (int from = 0; from < keys.size(); from += MOST_AT_ONCE) {
-            List<ObjectIdentifier> some = keys.subList(from, Math.min(keys.size(), from + MOST_AT_ONCE)).stream()
+        for (int from = 0; from < keys.size(); from += MAX_BATCH_SIZE) {
+            List<ObjectIdentifier> some = keys.subList(from, Math.min(keys.size(), from + MAX_BATCH_SIZE)).stream()
                     .map(key -> ObjectIdentifier.builder().key(key).build())
                     .toList();
-            DeleteObjectsResponse answer = ask(
+            DeleteObjectsResponse answer = send(
                     "Unable to delete objects " + keys,
                     s3 -> s3.deleteObjects(r -> r.bucket(name)
                             .delete(Delete.builder().objects(some).quiet(true).build())));
@@ -88,16 +88,15 @@ record Bucket(Supplier<S3Client> client, String name) {
         }
     }
 
-    /** A request. */
-    private interface Question<T> {
-        T to(S3Client s3);
+    private interface Request<T> {
+        T sendTo(S3Client s3);
     }
 
-    private <T> T ask(String otherwise, Question<T> question) throws IOException {
+    private <T> T send(String errorMessage, Request<T> request) throws IOException {
         try {
-            return question.to(client.get());
+            return request.sendTo(client.get());
         } catch (SdkException e) {
-            throw new IOException(otherwise, e);
+            throw new IOException(errorMessage, e);
         }
     }
 }

@@ -13,10 +13,10 @@ import org.elasticsearch.common.settings.Settings;
 import org.elasticsearch.core.TimeValue;
 
 /**
- * How to reach S3, by the settings s3.client.NAME.
+ * The settings s3.client.NAME of one S3 client.
  *
- * @param keys     who asks, if the keystore says
- * @param endpoint with or without a scheme; empty for Amazon's
+ * @param keys     the credentials, if the keystore has them
+ * @param endpoint with or without a scheme; empty for Amazon S3
  */
 record ClientSettings(
         Optional<Keys> keys,
@@ -55,7 +55,7 @@ record ClientSettings(
             READ_TIMEOUT,
             MAX_RETRIES);
 
-    /** What a request is signed with; the token is empty where there is none. */
+    /** The credentials that sign requests. The token is empty if there is no session token. */
     record Keys(String access, String secret, String token) {
         @Override
         public String toString() {
@@ -63,7 +63,7 @@ record ClientSettings(
         }
     }
 
-    /** The clients by name. One is always there: the default. */
+    /** The clients by name. The client "default" always exists. */
     static Map<String, ClientSettings> all(Settings settings) {
         Map<String, ClientSettings> clients = new HashMap<>();
         clients.put(DEFAULT, of(DEFAULT, settings));
@@ -82,7 +82,7 @@ record ClientSettings(
                 value(MAX_RETRIES, name, settings));
     }
 
-    /** The same, where the settings of a repository do not say otherwise. */
+    /** Returns these settings, overridden by the settings of a repository. */
     ClientSettings refinedBy(Settings repository) {
         String name = "refined";
         Settings prefixed = Settings.builder()

@@ -7,8 +7,8 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 
 /**
- * Puts Amazon's sentence where s3proxy has nothing to say but "Forbidden": the exceptions of the SDK show the sentence and
- * not the code, so that nobody could tell one refusal from another.
+ * Replaces the message "Forbidden" of s3proxy with Amazon's message for the error code. The exceptions of the SDK show
+ * only the message, so different errors would otherwise look the same.
  */
 final class Explanations implements ExecutionInterceptor {
     private static final Map<String, String> SENTENCES = Map.of(

@@ -14,7 +14,7 @@ import org.elasticsearch.rest.RestStatus;
 import org.elasticsearch.rest.action.RestBuilderListener;
 import org.elasticsearch.xcontent.XContentBuilder;
 
-/** Answers {@code GET /}, which clients ask for the version. As in Elasticsearch, it needs the privilege monitor. */
+/** Handles {@code GET /}, from which clients read the version. As in Elasticsearch, it needs the privilege monitor. */
 final class MainAction extends BaseRestHandler {
     @Override
     public String getName() {

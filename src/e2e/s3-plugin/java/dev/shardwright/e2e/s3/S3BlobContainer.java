@@ -24,8 +24,8 @@ import org.elasticsearch.core.CheckedConsumer;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * One folder of a bucket. An object appears whole or not at all, so every write is atomic; an object that exists already
- * is replaced, as it is by Elastic's own plugin of these versions.
+ * One folder of a bucket. Every write is atomic, because S3 stores an object completely or not at all. An existing
+ * object is overwritten, as in Elastic's plugin for these versions.
  */
 final class S3BlobContainer extends AbstractBlobContainer {
     private final Bucket bucket;

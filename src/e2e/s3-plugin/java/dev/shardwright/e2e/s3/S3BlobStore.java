@@ -11,7 +11,7 @@ record S3BlobStore(Bucket bucket) implements BlobStore {
         return new S3BlobContainer(path, bucket);
     }
 
-    /** The clients are the plugin's. */
+    /** Does nothing, because the plugin owns the clients. */
     @Override
     public void close() {}
 }

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.S3Configuration;
 
-/** The clients of this node, each made when it is first needed, and made anew when the settings have changed. */
+/** The S3 clients of this node. Each is created on first use, and again after the settings change. */
 final class S3Clients {
     private Map<String, ClientSettings> settings;
     private final Map<ClientSettings, S3Client> open = new HashMap<>();
@@ -29,13 +29,13 @@ final class S3Clients {
         this.settings = settings;
     }
 
-    /** Replaces the settings. Requests under way end with the clients that they have. */
+    /** Replaces the settings. Requests in progress continue with their old clients. */
     synchronized void use(Map<String, ClientSettings> changed) {
         settings = changed;
         open.clear();
     }
 
-    /** The client of that name, with what the repository's own settings change. */
+    /** The client with this name, with the repository's settings applied. */
     synchronized S3Client get(String name, Settings repository) {
         ClientSettings found = settings.get(name);
         if (found == null) {
@@ -62,7 +62,7 @@ final class S3Clients {
                 .httpClientBuilder(UrlConnectionHttpClient.builder()
                         .socketTimeout(Duration.ofMillis(settings.readTimeout().millis())))
                 .overrideConfiguration(override -> override
-                        // No file of the node's user is looked at.
+                        // Do not read the AWS profile files of the node's user.
                         .defaultProfileFileSupplier(
                                 () -> ProfileFile.aggregator().build())
                         .retryStrategy(retry -> retry.maxAttempts(settings.maxRetries() + 1))

@@ -10,7 +10,7 @@ import org.elasticsearch.repositories.Repository;
 public final class S3Plugin extends ServerRepository.Provider implements ReloadablePlugin {
     private final S3Clients clients;
 
-    /** Made by the node at its start, while the keystore is open. */
+    /** The node calls this at startup, while the keystore is open. */
     public S3Plugin(Settings settings) {
         this.clients = new S3Clients(ClientSettings.all(settings));
     }
@@ -25,7 +25,7 @@ public final class S3Plugin extends ServerRepository.Provider implements Reloada
         return ClientSettings.KNOWN;
     }
 
-    /** Takes up the keys of a changed keystore; the next request uses them. */
+    /** Loads the keys of a changed keystore. The next request uses them. */
     @Override
     public void reload(Settings settings) {
         clients.use(ClientSettings.all(settings));
