@@ -42,7 +42,7 @@ public class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
     private static final String LEASE = "shardwright-operator";
-    private static final Duration LASTS = Duration.ofSeconds(15);
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
     private static final Duration RENEW = Duration.ofSeconds(10);
 
     /** The leader renews the lease at this interval. The others check it within 2.2 times as long: less than 3 s. */
@@ -83,7 +83,7 @@ public class Leadership {
         return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(LEASE)
                 .withLeaseNamespace(namespace)
                 .withIdentity(identity)
-                .withLeaseDuration(LASTS)
+                .withLeaseDuration(LEASE_DURATION)
                 .withRenewDeadline(RENEW)
                 .withRetryPeriod(RETRY)
                 // Otherwise the exit would wait for the stop of which it is a part.

@@ -30,9 +30,10 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 
 /**
- * Stands in front of a cluster as the front end of an Amazon OpenSearch Service domain does. It checks signatures, refuses
- * what a domain does not offer, hides what a domain hides, and answers errors in Amazon's format. It is also the Security
- * Token Service. It uses only the JDK: the end-to-end tests run it as a source file in a pod.
+ * A proxy for a cluster that behaves like the front end of an Amazon OpenSearch Service domain. It checks signatures,
+ * rejects operations that a domain does not support, hides what a domain hides, and returns errors in Amazon's format.
+ * It also simulates the Security Token Service. It uses only the JDK, because the end-to-end tests run it as a source
+ * file in a pod.
  */
 public final class AmazonDomain implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'");
@@ -66,7 +67,7 @@ public final class AmazonDomain implements AutoCloseable {
      *
      * @param token   its session token; empty for a user
      * @param expired whether the token has expired
-     * @param actions what it may do, such as {@code iam:PassRole}
+     * @param actions its allowed actions, such as {@code iam:PassRole}
      */
     public record User(String arn, String secretKey, String token, boolean expired, Set<String> actions) {}
 
@@ -76,7 +77,7 @@ public final class AmazonDomain implements AutoCloseable {
         }
     }
 
-    /** @param cluster where the cluster is, without a path */
+    /** @param cluster the URL of the cluster, without a path */
     public AmazonDomain(InetSocketAddress address, URI cluster, String region) throws IOException {
         this.cluster = cluster;
         this.region = region;
@@ -106,7 +107,7 @@ public final class AmazonDomain implements AutoCloseable {
         return this;
     }
 
-    /** Lets this user in with a password, as a domain with an internal user database does. */
+    /** Allows this user to log in with a password, as a domain with an internal user database does. */
     public AmazonDomain login(String name, String secret) {
         password =
                 "Basic " + Base64.getEncoder().encodeToString((name + ":" + secret).getBytes(StandardCharsets.UTF_8));
@@ -122,7 +123,7 @@ public final class AmazonDomain implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** The requests that it has let through, with who sent them. */
+    /** The forwarded requests, each with its sender. */
     public List<String> accepted() {
         return accepted;
     }
@@ -164,7 +165,7 @@ public final class AmazonDomain implements AutoCloseable {
                 : "password";
     }
 
-    /** Why the caller may not do this. */
+    /** Returns the error response if the caller is not authorized. */
     private Optional<Refusal> unauthorized(Received request, String service) {
         String method =
                 request.method().charAt(0) + request.method().substring(1).toLowerCase(Locale.ROOT);
@@ -260,7 +261,7 @@ public final class AmazonDomain implements AutoCloseable {
         }
     }
 
-    /** Gives temporary keys for a role to everyone whose signature or web identity token is right. */
+    /** Returns temporary keys for a role if the signature or the web identity token is valid. */
     private Refusal token(Received request) {
         String form = URLDecoder.decode(request.body(), StandardCharsets.UTF_8);
         String action = form.contains("Action=AssumeRoleWithWebIdentity") ? "AssumeRoleWithWebIdentity" : "AssumeRole";

@@ -152,7 +152,7 @@ final class SignatureCheck {
         }
     }
 
-    /** Header names in lower case, in the order of their names. */
+    /** The headers with lower-case names, sorted by name. */
     static Map<String, List<String>> lowerCase(Map<String, List<String>> headers) {
         Map<String, List<String>> result = new TreeMap<>();
         headers.forEach((name, values) -> result.put(name.toLowerCase(Locale.ROOT), List.copyOf(values)));

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The settings of Argo CD for our kinds, made from the scripts in the format of its repository. A key of a ConfigMap cannot be
- * a pattern for all kinds, so each kind has its own, with an alias for the same script.
+ * The Argo CD settings for our kinds, generated from scripts in the format of the Argo CD repository. A ConfigMap key
+ * cannot contain a wildcard, so each kind has its own key, with a YAML alias for the same script.
  */
 final class ArgoCdConfig {
     static final Path FILE = Path.of("deploy/argocd/argocd-cm.yaml");

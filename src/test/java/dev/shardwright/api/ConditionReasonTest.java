@@ -11,21 +11,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ConditionReasonTest {
     @ParameterizedTest
     @EnumSource
-    void saysWhatItMeansAndWhatToDo(ConditionReason reason) {
+    void hasMeaningAndHelp(ConditionReason reason) {
         assertThat(reason.meaning()).isNotBlank();
         assertThat(reason.help()).isNotBlank();
     }
 
     @ParameterizedTest
     @EnumSource
-    void saysWhatItMeansAndWhatToDo(KibanaReason reason) {
+    void hasMeaningAndHelp(KibanaReason reason) {
         assertThat(reason.meaning()).isNotBlank();
         assertThat(reason.help()).isNotBlank();
     }
 
     @ParameterizedTest
     @EnumSource
-    void saysWhatItMeansAndWhatToDo(SnapshotReason reason) {
+    void hasMeaningAndHelp(SnapshotReason reason) {
         assertThat(Arrays.stream(SnapshotReason.Of.values()).flatMap(of -> reason.text(of).stream()))
                 .isNotEmpty()
                 .allSatisfy(text -> assertThat(text.meaning()).isNotBlank())

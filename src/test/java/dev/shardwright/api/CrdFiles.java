@@ -31,10 +31,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files that are made from the types in {@code api}: the CRDs, the reference of their fields, the tables of reasons, the advice of the kubectl
- * plugin, and the settings of Argo CD. They are checked in; {@link GeneratedCrdTest} compares and rewrites them.
+ * The files that are generated from the types in {@code api}: the CRDs, the field reference, the tables of reasons, the
+ * advice of the kubectl plugin, and the Argo CD settings. They are checked in. {@link GeneratedCrdTest} compares and
+ * rewrites them.
  *
- * <p>Nearly everything comes from the annotations of the types. What the generator cannot express is added here, by path.
+ * <p>Nearly everything comes from the annotations of the types. This class adds what the generator cannot express.
  */
 final class CrdFiles {
     private static final String HEADER =
@@ -56,7 +57,7 @@ final class CrdFiles {
 
     private CrdFiles() {}
 
-    /** Content by path, relative to the top of the tree. */
+    /** The content of each file, by path relative to the repository root. */
     static Map<Path, String> all() {
         List<ObjectNode> crds = List.of(
                 crd(ElasticCluster.class, CrdFiles::finishElasticCluster),
@@ -81,7 +82,7 @@ final class CrdFiles {
         return files;
     }
 
-    /** What the annotations cannot say about an ElasticCluster. */
+    /** Adds the parts of the ElasticCluster schema that annotations cannot express. */
     private static void finishElasticCluster(SchemaEditor schema) {
         finish(schema)
                 .listMap("spec.nodePools", "name")
@@ -187,7 +188,10 @@ final class CrdFiles {
         return schema.required("", "spec");
     }
 
-    /** Requests and limits. In a pod, cpu can be a number such as 0.5, which no type of a schema allows beside texts. */
+    /**
+     * Requests and limits. In a pod, cpu can be a number such as 0.5, but no schema type allows both decimal numbers
+     * and strings.
+     */
     private static void resources(SchemaEditor schema, String path) {
         schema.remove(path, "claims")
                 .describe(path + ".requests", "What the scheduler reserves, for example cpu: 500m, memory: 2Gi.")
@@ -198,7 +202,7 @@ final class CrdFiles {
                 .onlyKnown(path + ".limits", "memory");
     }
 
-    /** The same rules and words as metav1.Condition. */
+    /** The same rules and descriptions as metav1.Condition. */
     private static void conditions(SchemaEditor schema, String path) {
         schema.listMap(path, "type")
                 .required(path + "[]", "type", "status", "reason", "message", "lastTransitionTime")
@@ -212,7 +216,7 @@ final class CrdFiles {
 
     private static ObjectNode crd(Class<? extends CustomResource<?, ?>> type, Finish finish) {
         ObjectNode crd = generate(type);
-        // Without a CRD, the API server deletes all its resources: Helm and Argo CD must keep it.
+        // When a CRD is deleted, the API server deletes all its resources. Helm and Argo CD must keep it.
         ((ObjectNode) crd.get("metadata"))
                 .putObject("annotations")
                 .put("helm.sh/resource-policy", "keep")
@@ -275,7 +279,7 @@ final class CrdFiles {
         return type.getAnnotation(JsonClassDescription.class).value();
     }
 
-    /** 1 instead of 1.0: limits of whole numbers. */
+    /** Writes 1 instead of 1.0 in the limits of integer fields. */
     private static JsonNode wholeNumbers(JsonNode node) {
         if (node.isDouble() && node.doubleValue() == Math.rint(node.doubleValue())) {
             return LongNode.valueOf(node.longValue());

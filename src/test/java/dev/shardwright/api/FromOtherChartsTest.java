@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The page for people who come from other charts names fields that exist. */
 class FromOtherChartsTest {
     private static final Path DOCS = Path.of("docs");
     private static final Pattern CODE = Pattern.compile("`([a-zA-Z.\\[\\]]+)`");

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The generated files in the tree are those that the types make. {@code -Dcrds.write=true} rewrites them. */
+/** The checked-in generated files match the API types. {@code -Dcrds.write=true} rewrites them. */
 class GeneratedCrdTest {
     @TestFactory
-    Stream<DynamicTest> filesInTheTreeAreWhatTheTypesMake() {
+    Stream<DynamicTest> generatedFilesAreUpToDate() {
         return CrdFiles.all().entrySet().stream()
                 .map(file -> DynamicTest.dynamicTest(
                         file.getKey().toString(), () -> compareOrWrite(file.getKey(), file.getValue())));
     }
 
     /**
-     * Defaults in lists make each kubectl apply a change, and Argo CD reports a difference for ever. Maps with free keys are
-     * the same.
+     * With a default inside a list, each kubectl apply is a change, and Argo CD always reports a difference. The same
+     * is true for maps with arbitrary keys.
      */
     @TestFactory
     Stream<DynamicTest> noDefaultInsideAList() {
@@ -61,7 +61,7 @@ class GeneratedCrdTest {
             Files.writeString(path, content);
         }
         assertThat(Files.exists(path) ? Files.readString(path) : "")
-                .as("%s is not what the types in dev.shardwright.api make: run make crds and commit the result", path)
+                .as("%s does not match the types in dev.shardwright.api: run make crds and commit the result", path)
                 .isEqualTo(content);
     }
 }

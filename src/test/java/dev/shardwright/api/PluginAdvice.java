@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code kubectl shardwright why} says to do, by condition and reason: a table in the script of the plugin. */
+/** The advice of {@code kubectl shardwright why}, by condition and reason. It is a table in the plugin script. */
 final class PluginAdvice {
     private static final Pattern LINK = Pattern.compile("\\[([^]]*)]\\(([^)]*)\\)");
 
@@ -31,7 +31,7 @@ final class PluginAdvice {
         return "advice|%s|%s|%s\n".formatted(condition, reason.name(), plain(help));
     }
 
-    /** Without Markdown: the target of a link follows its text, as a path from the top of the tree. */
+    /** Removes Markdown. The target of a link follows its text, as a path from the repository root. */
     private static String plain(String markdown) {
         return LINK.matcher(markdown)
                 .replaceAll(link -> {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kubectl plugin. It is one file, so it contains what is generated: the advice, and the files of the console. */
+/** The kubectl plugin. It is a single file, so it contains the generated parts: the advice and the console files. */
 final class PluginScript {
     static final Path PATH = Path.of("deploy/plugin/kubectl-shardwright");
 
@@ -15,7 +15,7 @@ final class PluginScript {
 
     private PluginScript() {}
 
-    /** The script with the advice and the console of today. */
+    /** The script with the current advice and console files. */
     static String text() {
         String script = read(PATH);
         script = replaced(script, "<<'REASONS'\n", "REASONS\n", PluginAdvice.table());

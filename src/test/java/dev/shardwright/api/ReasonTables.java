@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The tables of condition reasons in docs/reasons.md, each between two marks. */
+/** The tables of condition reasons in docs/reasons.md, each between two markers. */
 final class ReasonTables {
     static final Path PAGE = Path.of("docs/reasons.md");
 
@@ -23,7 +23,7 @@ final class ReasonTables {
 
     private ReasonTables() {}
 
-    /** The page with the tables of today. */
+    /** The page with the current tables. */
     static String page() {
         String text = read();
         for (ConditionType type : ConditionType.values()) {

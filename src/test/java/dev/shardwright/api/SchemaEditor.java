@@ -16,7 +16,9 @@ final class SchemaEditor {
         this.root = root;
     }
 
-    /** Items are told apart by this key: no two of one key, and rules see an item's old value. */
+    /**
+     * Identifies the items by this key. Keys must be unique, and validation rules can read the old value of an item.
+     */
     SchemaEditor listMap(String path, String key) {
         ObjectNode list = at(path);
         list.put("x-kubernetes-list-type", "map")
@@ -25,7 +27,7 @@ final class SchemaEditor {
         return this;
     }
 
-    /** No item twice. */
+    /** Forbids duplicate items. */
     SchemaEditor listSet(String path) {
         at(path).put("x-kubernetes-list-type", "set");
         return this;
@@ -56,7 +58,7 @@ final class SchemaEditor {
         return this;
     }
 
-    /** Of a map, only the value of this key has a schema, and all others are accepted as they are. */
+    /** Keeps a schema only for this key of a map. The values of all other keys are not validated. */
     SchemaEditor onlyKnown(String path, String key) {
         ObjectNode map = at(path);
         JsonNode value = map.remove("additionalProperties");
@@ -71,7 +73,7 @@ final class SchemaEditor {
         return this;
     }
 
-    /** Fields of the spec that stay as they are once {@code status.startedAt} is set. */
+    /** Makes these spec fields immutable after {@code status.startedAt} is set. */
     SchemaEditor fixedOnceStarted(String message, String... fields) {
         String same = Arrays.stream(fields).map(SchemaEditor::isSame).collect(Collectors.joining(" && ", "(", ")"));
         rule("", "!has(oldSelf.status) || !has(oldSelf.status.startedAt) || " + same, message, ".spec");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prometheus evaluates the alerts: each fires on its fault, and no other does. In a planned restart, none fires. */
+/** Prometheus evaluates the alerts. Each fault fires only its own alerts. A planned restart fires none. */
 class AlertsTest {
     private static final String CLUSTER = "{namespace='prod',cluster='es'}";
     private static final String NODE = "{namespace='prod',cluster='es',name='es-data-0',es_data_node='true'}";
@@ -88,7 +88,7 @@ class AlertsTest {
         return metric + labels.replace("}", "," + label + "}");
     }
 
-    /** After this many minutes, exactly these alerts fire; a name can end with its severity. */
+    /** Expects exactly these alerts after this many minutes. Each alert is a name and a severity. */
     private void fault(int minutes, String alerts, Map<String, String> changes) {
         Map<String, String> series = new TreeMap<>(HEALTHY);
         series.putAll(changes);
@@ -222,8 +222,8 @@ class AlertsTest {
     }
 
     /**
-     * Twenty nodes are restarted one after the other, two minutes each. At the worst, Prometheus never sees the moments in
-     * which all shards are assigned.
+     * Restarts twenty nodes one after the other, one every four minutes. This is the worst case: Prometheus never
+     * scrapes at a time when all shards are assigned.
      */
     @Test
     void noneFiresDuringAPlannedRestart() throws IOException, InterruptedException {

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * A real etcd and kube-apiserver with our CRDs, started once and shared by all tests of a run. No controller runs in it: a
- * StatefulSet makes no pods, a deleted namespace stays. Each test takes a namespace of its own.
+ * A real etcd and kube-apiserver with our CRDs, started once and shared by all tests of a run. No controllers run: a
+ * StatefulSet creates no pods, and a deleted namespace stays. Each test uses its own namespace.
  *
  * <pre>{@code
  * ApiServer server = ApiServer.shared();
@@ -44,7 +44,7 @@ public final class ApiServer {
     private static final Path HOME = Path.of("target", "apiserver").toAbsolutePath();
     private static final Path CRDS = Path.of("deploy", "crds");
 
-    /** kube-api-test looks for binaries in a folder called by version; ours come from one place, so any name will do. */
+    /** kube-api-test looks for binaries in a folder named after a version. We link ours there, so any name works. */
     private static final String VERSION = "0.0.0";
 
     private static final String AUDIT_POLICY = """
@@ -55,8 +55,8 @@ public final class ApiServer {
             - level: Metadata
             """;
 
-    /** Other programs may need the processors for a while. An operator does not start if one list takes longer than this. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Long, because the machine can be busy. An operator does not start if one list request takes longer than this. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final KubernetesSerialization SERIALIZATION = ClientJson.serialization();
 
@@ -104,23 +104,23 @@ public final class ApiServer {
         return client;
     }
 
-    /** A client of its own with all rights, that the audit log tells apart by its user agent. Close it. */
+    /** A new client with all rights. The user agent identifies its requests in the audit log. The caller closes it. */
     public KubernetesClient client(String userAgent) {
         return build(userAgent, null);
     }
 
-    /** A client with the rights of a service account, as our manifests grant them. Close it. */
+    /** A client with the rights that our manifests grant to a service account. The caller closes it. */
     public KubernetesClient clientAs(String namespace, String serviceAccount) {
         return build(serviceAccount + "/" + namespace, user(namespace, serviceAccount));
     }
 
-    /** A client that reads resources as that of the operator does. All share what Jackson has learned about the types. */
+    /** A client that deserializes resources as the operator's client does. All clients share Jackson's type caches. */
     private KubernetesClient build(String userAgent, String user) {
         Config config = Config.empty();
         config.setMasterUrl(address);
         config.setUserAgent(userAgent);
         config.setImpersonateUsername(user);
-        config.setRequestTimeout((int) PATIENCE.toMillis());
+        config.setRequestTimeout((int) TIMEOUT.toMillis());
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(SERIALIZATION)
@@ -141,7 +141,7 @@ public final class ApiServer {
                 .endSpec()
                 .build();
         await().dontCatchUncaughtExceptions()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(() -> client.authorization()
                         .v1()
@@ -161,7 +161,7 @@ public final class ApiServer {
         return newNamespace(Map.of());
     }
 
-    /** The same with labels, for example a Pod Security level. */
+    /** A new namespace with labels, for example a Pod Security level. */
     public String newNamespace(Map<String, String> labels) {
         String name = "test-" + namespaces.incrementAndGet();
         client.namespaces()
@@ -175,7 +175,6 @@ public final class ApiServer {
         return name;
     }
 
-    /** What was asked of the server, and by whom. */
     public AuditLog auditLog() {
         return auditLog;
     }
@@ -185,12 +184,12 @@ public final class ApiServer {
         return Kubectl.run(binaries.resolve("kubectl"), kubeconfig, arguments);
     }
 
-    /** Runs kubectl with all rights and our plugin. Programs in the folder come first, and temporary files are there. */
+    /** Runs kubectl with all rights and our plugin. The folder is first in PATH and is also TMPDIR. */
     public Kubectl plugin(Path folder, String... arguments) {
         return Kubectl.run(pluginCommand(folder, arguments));
     }
 
-    /** The same, for a command that runs until the test ends it. */
+    /** Prepares the same command as {@link #plugin}, for a process that runs until the test stops it. */
     ProcessBuilder pluginCommand(Path folder, String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(binaries.resolve("kubectl").toString()));
@@ -213,7 +212,7 @@ public final class ApiServer {
         return Kubectl.run(helm);
     }
 
-    /** Any program, with a kubeconfig that has all rights. */
+    /** Prepares a command for any program, with a kubeconfig that has all rights. */
     ProcessBuilder command(Path program, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
@@ -223,8 +222,8 @@ public final class ApiServer {
     }
 
     /**
-     * The address of a proxy without TLS. Each operator opens about a hundred connections, and Java encrypts slowly without
-     * its optimizing compiler: TLS took a third of the time of these tests.
+     * Starts a proxy without TLS and returns its address. Each operator opens about a hundred connections, and Java
+     * encrypts slowly without its optimizing compiler: TLS took a third of the time of these tests.
      */
     private String startProxy() throws IOException {
         Process proxy = new ProcessBuilder(

@@ -6,12 +6,12 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.junit.jupiter.api.Test;
 
-/** The tests' own server: what others rely on. */
+/** Tests the features of {@link ApiServer} that other tests rely on. */
 class ApiServerTest {
     private final ApiServer server = ApiServer.shared();
 
     @Test
-    void auditLogTellsReadsAndWritesByUserAgent() {
+    void auditLogListsReadsAndWritesByUserAgent() {
         String namespace = server.newNamespace();
         long mark = server.auditLog().mark();
         try (KubernetesClient someone = server.client("someone/1.0")) {

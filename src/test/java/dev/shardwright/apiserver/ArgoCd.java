@@ -19,7 +19,7 @@ import org.awaitility.core.ConditionFactory;
 
 /**
  * The application controller and the repository server of Argo CD, with Redis. {@code dev/argocd/test} builds them. The
- * controllers of Kubernetes that delete what has no owner, and create volume claims, run too.
+ * Kubernetes controllers for garbage collection, StatefulSets and volume claim protection run too.
  */
 final class ArgoCd implements AutoCloseable {
     private static final ResourceDefinitionContext APPLICATIONS = new ResourceDefinitionContext.Builder()
@@ -35,9 +35,9 @@ final class ArgoCd implements AutoCloseable {
     final String namespace;
 
     /**
-     * Starts them.
+     * Starts all processes.
      *
-     * @param home has the program argocd and its manifests
+     * @param home the folder with the argocd program and its manifests
      * @param tracking how Argo CD finds the resources of an Application: label or annotation
      */
     ArgoCd(ApiServer server, Path home, Path folder, String tracking) throws IOException {
@@ -112,12 +112,12 @@ final class ArgoCd implements AutoCloseable {
                 "--app-resync-jitter=0");
     }
 
-    /** Argo CD has many processes to start, and compares in intervals. */
+    /** Waits up to ten minutes: Argo CD starts many processes and compares only at intervals. */
     static ConditionFactory patiently() {
         return OperatorTest.patiently().atMost(Duration.ofMinutes(10)).pollInterval(Duration.ofSeconds(1));
     }
 
-    /** Creates an Application that prunes and heals itself. */
+    /** Creates an Application with automated sync, prune and self-heal. */
     void create(String name, Path repository, String path, String target, String annotations) {
         server.client()
                 .resource("""
@@ -139,7 +139,7 @@ final class ArgoCd implements AutoCloseable {
                 .create();
     }
 
-    /** A text in the status, for example of sync.status; empty if there is none. */
+    /** Returns a field of the status as text, for example sync.status. Empty if the field does not exist. */
     String status(String application, String... path) {
         Object value = application(application).get().getAdditionalProperties().get("status");
         for (String field : path) {
@@ -148,7 +148,7 @@ final class ArgoCd implements AutoCloseable {
         return value == null ? "" : value.toString();
     }
 
-    /** Reads the repository and compares everything again. Returns the state of the synchronisation afterwards. */
+    /** Runs a hard refresh and returns the sync status after it. */
     String refreshed(String application) {
         String before = status(application, "reconciledAt");
         kubectl(

@@ -36,7 +36,7 @@ class ArgoCdSyncTest extends OperatorTest {
     void allIsSyncedAndNoVolumeIsLost(String tracking) throws Exception {
         createRepository();
         try (ArgoCd argo = new ArgoCd(server, Path.of(System.getProperty("argocd.home")), folder, tracking)) {
-            // One by kustomize and one by Helm: both have the same objects.
+            // One run installs with kustomize, the other with Helm. Both install the same objects.
             String operator = tracking.equals("label") ? "deploy/chart" : "deploy/manifests";
             argo.create("shardwright", repository, operator, "shardwright-system", "");
             argo.create("samples", repository, "samples", server.newNamespace(), "");
@@ -54,13 +54,13 @@ class ArgoCdSyncTest extends OperatorTest {
                     .allSatisfy(name -> assertThat(argo.refreshed(name)).isEqualTo("Synced"));
             assertThat(live("one").getMetadata().getGeneration()).isEqualTo(1);
 
-            // Without the script, Argo CD takes all of our kinds for healthy. Nobody schedules the pods here.
+            // Without the health script, Argo CD reports all our kinds as healthy. No scheduler runs here.
             assertThat(argo.status("one", "health", "status")).isEqualTo("Healthy");
             argo.apply("-n", argo.namespace, "-f", "deploy/argocd/argocd-cm.yaml");
             ArgoCd.patiently()
                     .until(() -> argo.status("one", "health", "status").equals("Degraded"));
 
-            // To show that Argo CD deletes claims that it takes for its own.
+            // Control case: Argo CD deletes a volume claim that it tracks.
             keepClaim("control", Map.of("app.kubernetes.io/instance", "two"));
             Set<String> kept =
                     Stream.of("one", "two").flatMap(c -> claims(c).stream()).collect(toSet());
@@ -80,7 +80,7 @@ class ArgoCdSyncTest extends OperatorTest {
         }
     }
 
-    /** The claims of a cluster that nobody deletes. */
+    /** The names of a cluster's volume claims that are not being deleted. An empty name selects all claims. */
     private Set<String> claims(String cluster) {
         return client.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
                 .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
@@ -96,7 +96,7 @@ class ArgoCdSyncTest extends OperatorTest {
         Files.createDirectories(repository.resolve("samples"));
         try (Stream<Path> samples = SamplesTest.samples()) {
             for (Path sample : samples.toList()) {
-                // Both of these have a Secret of the same name, and the other one is a namespace of its own.
+                // Skips a sample whose Secret name another sample also uses, and one that has its own namespace.
                 if (!Set.of("amazon-opensearch-source.yaml", "restricted.yaml")
                         .contains(sample.getFileName().toString())) {
                     Files.copy(sample, repository.resolve("samples").resolve(sample.getFileName()));

@@ -23,7 +23,7 @@ public final class AuditLog {
     private final AtomicInteger marks = new AtomicInteger();
 
     /**
-     * The log in a file.
+     * Reads the log from a file.
      *
      * @param request sends a request for a path to the API server
      */
@@ -32,13 +32,13 @@ public final class AuditLog {
         this.request = request;
     }
 
-    /** A point in time: the requests answered so far are before it. */
+    /** Returns the current position in the log. All requests that were answered so far are before it. */
     public long mark() {
         catchUp(size());
         return size();
     }
 
-    /** The API server may log a request after its answer: waits until a request of our own is in the log. */
+    /** The API server can log a request after it responds. Sends a marker request and waits until it is in the log. */
     private void catchUp(long from) {
         String own = "/version?mark=" + marks.incrementAndGet() + ".";
         request.accept(own);
@@ -53,12 +53,12 @@ public final class AuditLog {
         return file.toFile().length();
     }
 
-    /** The requests since then of one user agent. A watch counts when it ends. */
+    /** The requests of one user agent since the mark. A watch is logged when it ends. */
     public List<Call> since(long mark, String userAgent) {
         catchUp(size());
         return linesSince(mark).stream()
-                .filter(line -> line.contains(userAgent)) // reading all of them as JSON would take long
-                .filter(line -> line.startsWith("{\"kind\"")) // a mark can be inside of a line
+                .filter(line -> line.contains(userAgent)) // parsing all lines as JSON is slow
+                .filter(line -> line.startsWith("{\"kind\"")) // a mark can be inside a line
                 .map(AuditLog::call)
                 .filter(call -> call.userAgent().equals(userAgent))
                 .toList();
@@ -107,12 +107,12 @@ public final class AuditLog {
                     event.path("responseStatus").path("code").asInt());
         }
 
-        /** Whether it asked for a change. */
+        /** Whether the verb is not get, list or watch. */
         public boolean isWrite() {
             return !READS.contains(verb);
         }
 
-        /** Whether it asked for objects, not for news of them. */
+        /** Whether the verb is get or list. A watch does not count. */
         public boolean isRead() {
             return "get".equals(verb) || "list".equals(verb);
         }

@@ -8,7 +8,7 @@ import dev.shardwright.cluster.Fixtures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Sizes live in the status of a real API server: they outlive the operator, and the spec is never written. */
+/** The operator stores autoscaled sizes in the status. They survive a restart, and the spec is never written. */
 @Controllers(ElasticCluster.class)
 class AutoscalingApiServerTest extends OperatorTest {
     private static final String SPEC = """
@@ -23,7 +23,7 @@ class AutoscalingApiServerTest extends OperatorTest {
             """;
 
     @Test
-    void recordedSizeIsFollowedByTheNextOperatorAndOutlivesALostStatus() {
+    void recordedSizeSurvivesOperatorRestartAndLostStatus() {
         create("es", SPEC);
         patiently().untilAsserted(() -> assertThat(entry())
                 .returns(2, AutoscalingStatus::replicas)
@@ -55,21 +55,21 @@ class AutoscalingApiServerTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(entry()).returns(3, AutoscalingStatus::replicas));
         assertThat(replicas("es-data")).isEqualTo(3);
         assertThat(live("es").getMetadata().getGeneration())
-                .as("the spec is the user's")
+                .as("the operator does not write the spec")
                 .isEqualTo(1);
         assertThat(live("es").getSpec().pool("data").orElseThrow().replicas()).isEqualTo(2);
     }
 
     @Test
-    void furtherPassesOverASizeThatStandsWriteNothing() {
+    void furtherReconcilesWriteNothingWhenTheSizeIsUnchanged() {
         create("es", SPEC);
         patiently().untilAsserted(() -> assertThat(replicas("es-data")).isEqualTo(2));
         settle();
         long mark = server.auditLog().mark();
-        int passes = operator.passes();
+        int reconciles = operator.finishedReconciles();
         touch(statefulSet("es-data"), 1);
         settle();
-        assertThat(operator.passes()).isGreaterThan(passes);
+        assertThat(operator.finishedReconciles()).isGreaterThan(reconciles);
         assertThat(writes(mark)).isEmpty();
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A test with a cluster outside of Kubernetes, and with resources of the kinds around snapshots. */
+/** Base class for tests of the snapshot kinds with an external cluster. */
 abstract class BackupTest extends OperatorTest {
     FakeSearch search;
 
@@ -35,7 +35,7 @@ abstract class BackupTest extends OperatorTest {
                 .create();
     }
 
-    /** A repository in a folder of the cluster outside. */
+    /** Creates a file system repository on the external cluster. */
     void repository(String name, String location, String fields) {
         make("SnapshotRepository", name, """
                 external: {url: "%s"}

@@ -27,14 +27,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * A page in a headless Chromium, through the DevTools protocol. The browser reads commands from a pipe, so it ends with the
- * tests, whatever happens to them.
+ * Controls a page in a headless Chromium through the DevTools protocol. The browser reads commands from a pipe, so it
+ * always exits when the test process ends.
  */
 final class Browser implements AutoCloseable {
     private static final List<String> PROGRAMS =
             List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final JsonMapper JSON = new JsonMapper();
 
     private final AtomicInteger numbers = new AtomicInteger();
@@ -44,7 +44,7 @@ final class Browser implements AutoCloseable {
     private final Process process;
     private final String session;
 
-    /** Starts it with an empty profile in this folder. */
+    /** Starts the browser with an empty profile in this folder. */
     Browser(Path folder) throws IOException {
         process = new ProcessBuilder(
                         "bash",
@@ -93,7 +93,7 @@ final class Browser implements AutoCloseable {
         return send(method, session, parameters);
     }
 
-    /** Opens a page, and forgets errors and requests of earlier ones. */
+    /** Opens a page and clears the errors and requests of earlier pages. */
     void open(String address) {
         send("Page.navigate", Map.of("url", "about:blank"));
         errors.clear();
@@ -101,7 +101,7 @@ final class Browser implements AutoCloseable {
         send("Page.navigate", Map.of("url", address));
     }
 
-    /** The value of an expression. A promise is awaited. */
+    /** Returns the value of a JavaScript expression. If it is a promise, waits for its result. */
     JsonNode evaluate(String expression) {
         JsonNode result =
                 send("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true, "returnByValue", true));
@@ -111,25 +111,25 @@ final class Browser implements AutoCloseable {
         return result.path("result").path("value");
     }
 
-    /** What a person can read on the page. */
+    /** The visible text of the page. */
     String text() {
         return evaluate("document.body?.innerText").asText();
     }
 
-    /** Returns when a person can read this text on the page, or can no longer read it. */
+    /** Waits until this text is visible on the page, or until it is no longer visible. */
     void await(String text, boolean isThere) {
-        String look = """
+        String script = """
                 new Promise(done => {
                     const look = () => document.body?.innerText.includes(%s) === %s && done(true);
                     new MutationObserver(look).observe(document, {subtree: true, childList: true, characterData: true, attributes: true});
                     look();
                     setTimeout(done, %d, false);
-                })""".formatted(JSON.valueToTree(text), isThere, PATIENCE.toMillis());
+                })""".formatted(JSON.valueToTree(text), isThere, TIMEOUT.toMillis());
         boolean found;
         try {
-            found = evaluate(look).asBoolean();
+            found = evaluate(script).asBoolean();
         } catch (IllegalStateException e) {
-            found = evaluate(look).asBoolean(); // The browser has left the page in which it looked.
+            found = evaluate(script).asBoolean(); // The browser navigated to another page.
         }
         if (!found) {
             throw new AssertionError("'" + text + "' is " + (isThere ? "not " : "") + "on the page:\n" + text());
@@ -169,7 +169,7 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        // All of its processes write to the folder.
+        // Stops the child processes too, because they also write to the profile folder.
         List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList();
         all.forEach(ProcessHandle::destroyForcibly);
@@ -191,7 +191,7 @@ final class Browser implements AutoCloseable {
                 pipe.write((command + "\0").getBytes(UTF_8));
                 pipe.flush();
             }
-            return answer.get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return answer.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ExecutionException | TimeoutException e) {
@@ -210,7 +210,7 @@ final class Browser implements AutoCloseable {
                     message.write(next);
                     continue;
                 }
-                take(JSON.readTree(message.toByteArray()));
+                handleMessage(JSON.readTree(message.toByteArray()));
                 message.reset();
             }
         } catch (IOException e) {
@@ -219,7 +219,7 @@ final class Browser implements AutoCloseable {
         answers.values().forEach(answer -> answer.completeExceptionally(new IOException("the browser has ended")));
     }
 
-    private void take(JsonNode message) {
+    private void handleMessage(JsonNode message) {
         if (message.has("id")) {
             CompletableFuture<JsonNode> answer =
                     answers.remove(message.get("id").asInt());
@@ -237,7 +237,7 @@ final class Browser implements AutoCloseable {
             case "Network.requestWillBeSent" ->
                 requests.add(message.at("/params/request/url").asText());
             default -> {
-                // Other events concern no test.
+                // No test needs other events.
             }
         }
     }

@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What changes of a cluster write to a real API server. The test plays the controllers: none runs there. */
+/** Tests what the operator writes when a cluster changes. The test simulates the Kubernetes controllers. */
 @Controllers(ElasticCluster.class)
 class ChangesApiServerTest extends OperatorTest {
     private static final String EXTRA = "- {name: extra, replicas: 2, roles: [data], storage: {size: 1Gi}}\n";
@@ -54,7 +54,7 @@ class ChangesApiServerTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(replicas("es-extra")).isZero());
         settle();
         assertThat(statefulSet("es-extra"))
-                .as("nobody has said yet that its pods are gone")
+                .as("its status does not report yet that the pods are deleted")
                 .isNotNull();
 
         allPodsGone("es-extra");
@@ -68,9 +68,9 @@ class ChangesApiServerTest extends OperatorTest {
                 .noneMatch(n -> n.node().startsWith("es-extra")));
     }
 
-    /** An unknown is a no: a volume that was mounted may hold shards, and nobody has been heard. */
+    /** Unknown means not safe: a volume that was mounted may hold shards, and Elasticsearch has not responded. */
     @Test
-    void droppedPoolWhoseVolumesWereMountedStaysUntilElasticsearchIsHeard() {
+    void droppedPoolWhoseVolumesWereMountedStaysUntilElasticsearchResponds() {
         create("es", SMALL + EXTRA);
         patiently().untilAsserted(() -> assertThat(statefulSet("es-extra")).isNotNull());
         boundClaim("extra", 0);
@@ -88,9 +88,9 @@ class ChangesApiServerTest extends OperatorTest {
         assertThat(replicas("es-extra")).isEqualTo(2);
     }
 
-    /** All that has come with changes of a running cluster, and still not one write in a pass that finds nothing to do. */
+    /** Also with user Secrets and an expanded volume, a reconcile that has nothing to do writes nothing. */
     @Test
-    void furtherPassesWriteNothingWithSecretsOfTheUserAndGrownVolumes() {
+    void furtherReconcilesWriteNothingWithUserSecretsAndExpandedVolumes() {
         secret("keys", Map.of("s3.client.default.access_key", "a"));
         secret("mine", certificate());
         create("es", SMALL + "secureSettings: [{secretName: keys}]\nhttp: {tls: {secretName: mine}}\n");
@@ -104,7 +104,7 @@ class ChangesApiServerTest extends OperatorTest {
         settle();
 
         long mark = server.auditLog().mark();
-        int passes = operator.passes();
+        int reconciles = operator.finishedReconciles();
         for (int round = 0; round < 5; round++) {
             touch(statefulSet("es-data"), round);
             touch(claim("data", 0), round);
@@ -114,13 +114,13 @@ class ChangesApiServerTest extends OperatorTest {
             catchUp();
         }
         settle();
-        assertThat(operator.passes()).isGreaterThanOrEqualTo(passes + 5);
+        assertThat(operator.finishedReconciles()).isGreaterThanOrEqualTo(reconciles + 5);
         assertThat(writes(mark)).isEmpty();
         assertThat(reads(mark)).isEmpty();
     }
 
     @Test
-    void volumeGrowsAndKeepsWhatOthersWroteOnIt() {
+    void volumeClaimIsExpandedAndKeepsItsOtherFields() {
         create("es", SMALL);
         patiently().untilAsserted(() -> assertThat(statefulSet("es-data")).isNotNull());
         boundClaim("data", 0);
@@ -160,9 +160,9 @@ class ChangesApiServerTest extends OperatorTest {
         settle();
     }
 
-    /** A pod that was made anew meanwhile reads what is mounted: the mark of its predecessor is not its own. */
+    /** A recreated pod loads the mounted settings itself. It must not get the annotation meant for the old pod. */
     @Test
-    void markOfLoadedSecureSettingsIsForThatVeryPod() {
+    void loadedSecureSettingsAnnotationIsSetOnlyOnThePodWithTheSameUid() {
         Pod pod = client.resource(new PodBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
@@ -207,7 +207,7 @@ class ChangesApiServerTest extends OperatorTest {
     }
 
     @Test
-    void changedSecretsOfTheUserReachThoseThatPodsMount() {
+    void changedUserSecretsAreCopiedToTheMountedSecrets() {
         secret("keys", Map.of("one.key", "a"));
         secret("mine", certificate());
         create("es", SMALL + "secureSettings: [{secretName: keys}]\nhttp: {tls: {secretName: mine}}\n");
@@ -227,19 +227,22 @@ class ChangesApiServerTest extends OperatorTest {
                             .decode(secret("es-http-certs").getData().get("tls.crt")))
                     .isEqualTo(another.get("tls.crt").getBytes(UTF_8));
         });
-        // Deleted, and still what nodes have: their pods start without it.
+        // The user's Secret is deleted. The mounted copy keeps its keys, so pods can still start.
         client.resource(secret("keys")).delete();
         settle();
         assertThat(secret("es-secure-settings").getData()).containsOnlyKeys("one.key", "two.key");
     }
 
-    /** Somebody scales by hand while the plan is made: what was planned for another size is refused. */
+    /**
+     * A user scales the StatefulSet during planning. The API server rejects the write that was planned for the old
+     * size.
+     */
     @Test
-    void statefulSetIsNotWrittenOverAChangeThatWasNotSeen() {
+    void statefulSetWriteDoesNotOverwriteAConcurrentChange() {
         create("es", SMALL);
         patiently().untilAsserted(() -> assertThat(statefulSet("es-data")).isNotNull());
         settle();
-        // So that the operator itself leaves it alone.
+        // Deletes the cluster, so that the running operator does not change the StatefulSet.
         client.resource(live("es")).delete();
         patiently().until(() -> live("es") == null);
         catchUp();
@@ -264,9 +267,9 @@ class ChangesApiServerTest extends OperatorTest {
         assertThat(replicas("es-data")).isEqualTo(4);
     }
 
-    /** A server-side apply makes what is not there, and an empty claim of that name would be taken for the data. */
+    /** Server-side apply creates a missing object. A new, empty claim with that name would look like the old data. */
     @Test
-    void claimThatIsGoneIsNotMadeAnewByAnApply() {
+    void applyDoesNotRecreateADeletedClaim() {
         boundClaim("data", 0);
         PersistentVolumeClaim seen = claim("data", 0);
         edit(seen, c -> new PersistentVolumeClaimBuilder(c)
@@ -295,7 +298,7 @@ class ChangesApiServerTest extends OperatorTest {
         assertThat(claim("data", 0)).isNull();
     }
 
-    /** What the controller says when it has followed the size. */
+    /** Writes the status that the StatefulSet controller writes after it has scaled to zero. */
     private void allPodsGone(String name) {
         editStatus(statefulSet(name), s -> new StatefulSetBuilder(s)
                 .withNewStatus()
@@ -305,7 +308,7 @@ class ChangesApiServerTest extends OperatorTest {
                 .build());
     }
 
-    /** A claim as the StatefulSet makes it, and a provisioner has bound it. */
+    /** Creates a bound volume claim, as the StatefulSet controller and a provisioner do. */
     private void boundClaim(String pool, int ordinal) {
         client.resource(new StorageClassBuilder()
                         .withNewMetadata()

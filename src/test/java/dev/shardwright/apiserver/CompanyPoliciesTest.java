@@ -44,12 +44,12 @@ class CompanyPoliciesTest extends OperatorTest {
             """;
 
     @AfterEach
-    void withdraw() {
+    void deletePolicy() {
         client.load(stream()).delete();
     }
 
     @Test
-    @DisplayName("F1 U10 a policy that wants a label on every object: spec.metadata, and a change restarts nothing")
+    @DisplayName("F1 U10 spec.metadata sets a required label on every object, and a change restarts no pod")
     void everyObjectHasTheLabel() {
         client.load(stream()).create();
         patiently().untilAsserted(() -> assertThatThrownBy(() -> client.resource(new ConfigMapBuilder()
@@ -67,13 +67,13 @@ class CompanyPoliciesTest extends OperatorTest {
         patiently().until(() -> statefulSet("es-data") != null && statefulSet("es-master") != null);
         Pod pod = podOf(statefulSet("es-data"));
         settle();
-        assertThat(children("es")).hasSizeGreaterThan(12).allSatisfy(o -> labelled(o, "search"));
+        assertThat(children("es")).hasSizeGreaterThan(12).allSatisfy(o -> assertTeamLabel(o, "search"));
 
         String revision = statefulSet("es-data").getMetadata().getAnnotations().get(Labels.REVISION);
         update("es", SMALL + "metadata: {labels: {team: logs}}");
         patiently().untilAsserted(() -> {
-            assertThat(children("es")).allSatisfy(o -> labelled(o, "logs"));
-            labelled(client.resource(pod).get(), "logs");
+            assertThat(children("es")).allSatisfy(o -> assertTeamLabel(o, "logs"));
+            assertTeamLabel(client.resource(pod).get(), "logs");
         });
         assertThat(client.resource(pod).get().getMetadata().getUid())
                 .isEqualTo(pod.getMetadata().getUid());
@@ -91,7 +91,7 @@ class CompanyPoliciesTest extends OperatorTest {
         settle();
     }
 
-    private static void labelled(HasMetadata object, String team) {
+    private static void assertTeamLabel(HasMetadata object, String team) {
         assertThat(object.getMetadata().getLabels())
                 .as(object.getKind() + " " + object.getMetadata().getName())
                 .containsEntry("team", team);

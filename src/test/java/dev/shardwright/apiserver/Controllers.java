@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The kinds whose controllers run in an {@link OperatorTest}. Without it, all run, and each start takes about 70 requests. */
+/**
+ * The kinds whose controllers run in an {@link OperatorTest}. Without this annotation all controllers run, and each
+ * start takes about 70 requests.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @interface Controllers {

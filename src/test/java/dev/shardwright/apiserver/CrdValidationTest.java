@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every rule of the CRD, accepted and refused, by a real API server and with the words that a user reads. */
+/** Tests accepted and refused values for every rule of the CRD on a real API server, including the messages. */
 class CrdValidationTest {
-    /** What every case starts from: its snippet replaces top-level fields of the spec. */
+    /** The base spec. The snippet of each case replaces its top-level fields. */
     private static final String MINIMAL = """
             version: 8.19.21
             nodePools:
@@ -461,7 +461,7 @@ class CrdValidationTest {
                 "data               | ingest                  | is stalled  | accepted",
                 "data               | ingest                  | is paused   | accepted",
             })
-    void nodesThatRunKeepWhatTheyHold(String before, String after, String state, String verdict) {
+    void runningNodesCannotLoseTheirMasterOrDataRole(String before, String after, String state, String verdict) {
         String spec = """
                 paused: %s
                 nodePools:
@@ -526,7 +526,7 @@ class CrdValidationTest {
     }
 
     @Test
-    void namesAFieldThatDoesNotExist() {
+    void reportsAnUnknownField() {
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> resource("typo", "nodePool: []")
                         .fieldValidation(Validation.STRICT)
@@ -535,7 +535,7 @@ class CrdValidationTest {
     }
 
     @Test
-    void statusWritesAlwaysPass() {
+    void statusWritesAreAlwaysAccepted() {
         Change change = new Change("status only", "8.19.21", "version: 8.19.21", "");
         Resource<GenericKubernetesResource> live = existing(change);
         live.editStatus(r -> withStatusVersion(r, "9.0.0"));
@@ -559,7 +559,7 @@ class CrdValidationTest {
         return "nodePools: [{name: all, replicas: 1, roles: [master, data], " + storage + "}]";
     }
 
-    /** The resource as it is before the change, with a status if a version runs. */
+    /** Creates the resource as it is before the change. Sets status.version if a version is running. */
     private static Resource<GenericKubernetesResource> existing(Change change) {
         Resource<GenericKubernetesResource> live = resource(nameOf(change.title()), change.before());
         live.create();
@@ -609,7 +609,7 @@ class CrdValidationTest {
         return "c-" + Integer.toHexString(title.hashCode());
     }
 
-    /** A pool that scales itself, beside those that a cluster needs. */
+    /** A pool with autoscaling, in addition to a pool with the required roles. */
     private static String scaling(String roles, String autoscaling) {
         return """
                 nodePools:

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the API server accepts: the resource says what is wrong with it, and all others are reconciled. */
+/**
+ * For any resource that the API server accepts, the status reports what is wrong, and the operator still reconciles all
+ * other resources.
+ */
 @DisplayName("E1 one object never harms another")
 class E01ReadableResourcesTest extends OperatorTest {
     private static final Map<String, String> VALID = Map.of(
@@ -42,11 +45,10 @@ class E01ReadableResourcesTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName(
-            "E1 a null in a Restore: it says so, and the others are reconciled, also by an operator that starts later")
+    @DisplayName("E1 a null in a Restore: other resources are reconciled, also after a restart of the operator")
     void nullInRestore() {
-        accepted("Restore", "blank", "{snapshotRef: {name: x}, indexSettings: {refresh_interval: null}}");
-        accepted("Restore", "after", "{snapshotRef: {name: x}}");
+        createAccepted("Restore", "blank", "{snapshotRef: {name: x}, indexSettings: {refresh_interval: null}}");
+        createAccepted("Restore", "after", "{snapshotRef: {name: x}}");
         patiently().until(() -> !condition("Restore", "after", "Succeeded").isEmpty());
         assertThat(operator.brokenInformers()).isEmpty();
         operator.close();
@@ -66,7 +68,7 @@ class E01ReadableResourcesTest extends OperatorTest {
 
     @Test
     @DisplayName(
-            "E1 a spec that cannot be read: Stalled names the field and the way out, and nothing is changed until then")
+            "E1 a spec that cannot be read: Stalled names the field and the fix, and nothing changes until it is fixed")
     void unreadableSpec() {
         ObjectNode deep = (ObjectNode) RawResources.yaml(SMALL);
         deep.set("config", RawResources.nested(2_000));
@@ -86,7 +88,7 @@ class E01ReadableResourcesTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E1 a status that cannot be read: an event says so, and the identity of the cluster stays")
+    @DisplayName("E1 a status that cannot be read: an event reports it, and the cluster UUID is kept")
     void unreadableStatus() {
         create("search", SMALL);
         settle();
@@ -107,14 +109,14 @@ class E01ReadableResourcesTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E1 an internal error in each kind: the status says so, and the others of the kind are reconciled")
+    @DisplayName("E1 an internal error in each kind: the status reports it, and other resources are reconciled")
     void internalErrors() {
         operator.close();
         operator = new RunningOperator(operatorClient(), namespace, new FailingClock(), kind -> true);
         try {
             VALID.forEach((kind, spec) -> {
-                accepted(kind, "cursed", spec);
-                accepted(kind, "sound", spec);
+                createAccepted(kind, "cursed", spec);
+                createAccepted(kind, "sound", spec);
             });
             VALID.keySet().forEach(kind -> patiently().untilAsserted(() -> {
                 assertThat(condition(kind, "cursed", "Reconciling"))
@@ -133,14 +135,14 @@ class E01ReadableResourcesTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName(
-            "E1 a quota keeps a Snapshot from its ConfigMap: the status quotes the API server, and it goes on later")
+    @DisplayName("E1 a quota blocks a Snapshot's ConfigMap: the status has the error, and it continues later")
     void refusedConfigMap() throws Exception {
         ResourceQuota quota = quota();
         awaitQuotaRefuses("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: probe}");
         try (FakeSearch search = new FakeSearch()) {
-            accepted("SnapshotRepository", "base", "{external: {url: '" + search.url() + "'}, fs: {location: /snap}}");
-            accepted("Snapshot", "first", "{repositoryRef: {name: base}}");
+            createAccepted(
+                    "SnapshotRepository", "base", "{external: {url: '" + search.url() + "'}, fs: {location: /snap}}");
+            createAccepted("Snapshot", "first", "{repositoryRef: {name: base}}");
             patiently().untilAsserted(() -> assertThat(condition("Snapshot", "first", "Succeeded"))
                     .startsWith("Unknown Rejected")
                     .contains("exceeded quota: none"));
@@ -163,7 +165,7 @@ class E01ReadableResourcesTest extends OperatorTest {
                         .endSpec()
                         .build())
                 .create();
-        // The controller that does this does not run here.
+        // Sets the status, because the quota controller does not run here.
         return client.resource(new ResourceQuotaBuilder(quota)
                         .withNewStatus()
                         .withHard(none)
@@ -173,7 +175,7 @@ class E01ReadableResourcesTest extends OperatorTest {
                 .updateStatus();
     }
 
-    /** Fails when a reconciler asks for the time in a reconcile of a resource called cursed. */
+    /** Throws when a reconciler reads the time while it reconciles a resource named "cursed". */
     private static final class FailingClock implements InstantSource {
         @Override
         public Instant instant() {
@@ -192,7 +194,7 @@ class E01ReadableResourcesTest extends OperatorTest {
         return List.of("Snapshot", "Restore", "Migration").contains(kind) ? "Succeeded" : "Ready";
     }
 
-    private void accepted(String kind, String name, String spec) {
+    private void createAccepted(String kind, String name, String spec) {
         assertThat(raw.create(kind, name, spec)).matches(RawResources.Answer::isAccepted);
     }
 

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Who deletes a scheduled snapshot from its repository, and who does not. */
+/** Tests when a scheduled snapshot is deleted from its repository, and when it is kept. */
 @DisplayName("E2 backups outlive their Kubernetes objects")
 @Controllers({SnapshotRepository.class, Snapshot.class, SnapshotSchedule.class})
 class E02BackupsApiServerTest extends BackupTest {
     private static final String UNINSTALL = "kubectl delete eskb,";
 
-    /** Hours away, whenever the test runs. */
+    /** The first scheduled time. It is always at least two hours after the start of the test. */
     private final LocalDateTime first =
             LocalDateTime.now(ZoneOffset.UTC).plusHours(3).truncatedTo(ChronoUnit.HOURS);
 
@@ -67,7 +67,7 @@ class E02BackupsApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E2 a scheduled snapshot goes with its Snapshot if a user wrote deletionPolicy: Delete into that one")
+    @DisplayName("E2 a scheduled snapshot is deleted with its Snapshot if a user set deletionPolicy: Delete on it")
     void userDeletesOneFromTheRepository() {
         schedule("");
         night(0);
@@ -79,11 +79,11 @@ class E02BackupsApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E2 retention deletes from the repository first; what it cannot delete there keeps its Snapshot")
-    void retentionNeverLosesTrack() {
+    @DisplayName("E2 retention deletes from the repository first, and keeps the Snapshot if that fails")
+    void retentionKeepsTheSnapshotResourceWhileDeletionFails() {
         schedule("retention: {maxCount: 1}");
         String old = night(0);
-        search.keeps.set(true);
+        search.deletionFails.set(true);
         String newest = night(1);
         becomes(Snapshot.class, run(0), "Expired", "True Retention", "spec.retention.maxCount");
         becomes(
@@ -99,21 +99,21 @@ class E02BackupsApiServerTest extends BackupTest {
         assertThat(search.snapshots()).containsExactlyInAnyOrder(old, newest);
         assertThat(get(Snapshot.class, run(0)).isMarkedForDeletion()).isFalse();
 
-        search.keeps.set(false);
-        later(Duration.ofMinutes(1));
+        search.deletionFails.set(false);
+        advanceClock(Duration.ofMinutes(1));
         patiently().until(() -> get(Snapshot.class, run(0)) == null);
         assertThat(search.snapshots()).containsExactly(newest);
         assertThat(get(Snapshot.class, run(1)).isMarkedForDeletion()).isFalse();
     }
 
     @Test
-    @DisplayName("E2 retention deletes nothing while the cluster cannot be asked, and goes on afterwards")
+    @DisplayName("E2 retention deletes nothing while the cluster rejects requests, and continues afterwards")
     void retentionWaitsForTheRepository() {
         schedule("");
         String old = night(0);
         String newest = night(1);
         search.locked.set(true);
-        later(Duration.ofHours(1)); // the repository has to prove itself anew
+        advanceClock(Duration.ofHours(1)); // the operator verifies the repository again
         becomes(SnapshotRepository.class, "backups", "Ready", "Unknown Unauthorized");
         patch(SnapshotSchedule.class, "nightly", "{\"spec\": {\"retention\": {\"maxCount\": 1}}}");
         becomes(
@@ -129,7 +129,7 @@ class E02BackupsApiServerTest extends BackupTest {
         assertThat(search.snapshots()).containsExactlyInAnyOrder(old, newest);
 
         search.locked.set(false);
-        later(Duration.ofMinutes(1));
+        advanceClock(Duration.ofMinutes(1));
         patiently().until(() -> get(Snapshot.class, run(0)) == null);
         assertThat(search.snapshots()).containsExactly(newest);
     }
@@ -195,10 +195,10 @@ class E02BackupsApiServerTest extends BackupTest {
         becomes(SnapshotSchedule.class, "nightly", "Ready", "True Scheduled");
     }
 
-    /** Lets a night come, and gives the name in the repository of what was taken then. */
+    /** Sets the clock to the given night, waits for its snapshot, and returns the name in the repository. */
     private String night(int number) {
         clock.set(first.plusDays(number).toInstant(ZoneOffset.UTC).plusSeconds(5));
-        wake();
+        triggerReconcile();
         becomes(Snapshot.class, run(number), "Succeeded", "True Completed");
         return get(Snapshot.class, run(number)).getStatus().snapshot();
     }
@@ -207,14 +207,14 @@ class E02BackupsApiServerTest extends BackupTest {
         return "nightly-" + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").format(first.plusDays(number));
     }
 
-    private void later(Duration time) {
+    private void advanceClock(Duration time) {
         Instant now = clock.instant();
         clock.set(now.plus(time));
-        wake();
+        triggerReconcile();
     }
 
-    /** Timers of the operator go by the real clock: a change of the spec that means nothing brings the passes. */
-    private void wake() {
+    /** Triggers reconciles with an irrelevant change of the spec, because the operator's timers use the real clock. */
+    private void triggerReconcile() {
         patch(
                 SnapshotRepository.class,
                 "backups",

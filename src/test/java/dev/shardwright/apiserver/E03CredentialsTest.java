@@ -32,8 +32,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The attacker may create SnapshotRepositories and Migrations, runs a server of his own, and may not read Secrets. The
- * operator may, and must not bring him any.
+ * The attacker can create SnapshotRepositories and Migrations and runs a server, but cannot read Secrets. The operator
+ * can read Secrets, and must not send their content to the attacker.
  */
 class E03CredentialsTest extends OperatorTest {
     private static final String PASSWORD = "correct-horse";
@@ -44,7 +44,7 @@ class E03CredentialsTest extends OperatorTest {
     private Listener owner;
     private int number;
 
-    /** A server that asks for a password, or sends on to another address, and remembers what it was sent. */
+    /** A server that returns a fixed response, for example 401 or a redirect, and records requests and credentials. */
     private static final class Listener {
         final List<String> requests = new CopyOnWriteArrayList<>();
         final List<String> credentials = new CopyOnWriteArrayList<>();
@@ -65,7 +65,7 @@ class E03CredentialsTest extends OperatorTest {
             server.start();
         }
 
-        /** Text with the port of this server in the place of %d. */
+        /** Replaces %d in the URL with the port of this server. */
         String at(String url) {
             return url.formatted(server.getAddress().getPort());
         }
@@ -90,8 +90,8 @@ class E03CredentialsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E3 passwords go only to the addresses that their Secret names, whatever a resource asks for")
-    void onlyWhereTheSecretSays() throws IOException {
+    @DisplayName("E3 passwords go only to the addresses listed in their Secret, whatever a resource specifies")
+    void passwordsAreSentOnlyToTheAddressesInTheSecret() throws IOException {
         String home = owner.at("http://localhost:%d");
         Listener redirecting = listener(307, Map.of("Location", attacker.at("http://127.0.0.1:%d/")), "");
         create("es", SMALL);
@@ -107,30 +107,34 @@ class E03CredentialsTest extends OperatorTest {
         client.resource(copied).create();
 
         Map<String, String> expected = new TreeMap<>();
-        expected.put(ask(attacker.at("http://127.0.0.1:%d"), login(home)), REFUSED); // another host
-        expected.put(ask(attacker.at("http://localhost:%d"), login(home)), REFUSED); // another port
-        expected.put(ask(attacker.at("http://localhost:%d"), login(attacker.at("https://localhost:%d"))), REFUSED);
-        expected.put(ask(attacker.at("http://localhost.:%d"), login(attacker.at("http://localhost:%d"))), REFUSED);
-        expected.put(ask(attacker.at("http://[::1]:%d"), login(attacker.at("http://127.0.0.1:%d"))), REFUSED);
-        expected.put(ask(attacker.at("http://localhost:%d/" + home), login(home)), "False InvalidSpec");
+        expected.put(repositoryAt(attacker.at("http://127.0.0.1:%d"), login(home)), REFUSED); // another host
+        expected.put(repositoryAt(attacker.at("http://localhost:%d"), login(home)), REFUSED); // another port
         expected.put(
-                ask(attacker.at("http://localhost:%d"), login(attacker.at("http://localhost:%d@" + home))), REFUSED);
-        expected.put(ask(attacker.at("http://localhost:%d"), login("http://*\nlocalhost")), REFUSED);
-        expected.put(ask(attacker.at("http://127.0.0.1:%d"), Names.elasticUser("es")), REFUSED);
-        expected.put(ask(attacker.at("http://127.0.0.1:%d"), "without-labels"), REFUSED);
+                repositoryAt(attacker.at("http://localhost:%d"), login(attacker.at("https://localhost:%d"))), REFUSED);
         expected.put(
-                ask(attacker.at("http://ⓛocalhost:%d"), login(attacker.at("http://localhost:%d"))),
+                repositoryAt(attacker.at("http://localhost.:%d"), login(attacker.at("http://localhost:%d"))), REFUSED);
+        expected.put(repositoryAt(attacker.at("http://[::1]:%d"), login(attacker.at("http://127.0.0.1:%d"))), REFUSED);
+        expected.put(repositoryAt(attacker.at("http://localhost:%d/" + home), login(home)), "False InvalidSpec");
+        expected.put(
+                repositoryAt(attacker.at("http://localhost:%d"), login(attacker.at("http://localhost:%d@" + home))),
+                REFUSED);
+        expected.put(repositoryAt(attacker.at("http://localhost:%d"), login("http://*\nlocalhost")), REFUSED);
+        expected.put(repositoryAt(attacker.at("http://127.0.0.1:%d"), Names.elasticUser("es")), REFUSED);
+        expected.put(repositoryAt(attacker.at("http://127.0.0.1:%d"), "without-labels"), REFUSED);
+        expected.put(
+                repositoryAt(attacker.at("http://ⓛocalhost:%d"), login(attacker.at("http://localhost:%d"))),
                 "False InvalidSpec");
-        expected.put(ask(owner.at("http://LOCALHOST:%d/a|b"), login(home)), "False InvalidSpec");
-        String silent = ask(attacker.at("http://localhost:%d"), login(""));
+        expected.put(repositoryAt(owner.at("http://LOCALHOST:%d/a|b"), login(home)), "False InvalidSpec");
+        String silent = repositoryAt(attacker.at("http://localhost:%d"), login(""));
         expected.put(silent, REFUSED);
-        // The owner's own addresses: written in capitals, one of several, and one that sends its callers elsewhere.
-        expected.put(ask(owner.at("HTTP://LocalHost:%d"), login(home)), "Unknown Unauthorized");
-        expected.put(ask(home, login("https://other.example.org\n " + home + "/path ")), "Unknown Unauthorized");
+        // The owner's own addresses: written in capitals, one of several, and one that redirects.
+        expected.put(repositoryAt(owner.at("HTTP://LocalHost:%d"), login(home)), "Unknown Unauthorized");
         expected.put(
-                ask(redirecting.at("http://localhost:%d"), login(redirecting.at("http://localhost:%d"))),
+                repositoryAt(home, login("https://other.example.org\n " + home + "/path ")), "Unknown Unauthorized");
+        expected.put(
+                repositoryAt(redirecting.at("http://localhost:%d"), login(redirecting.at("http://localhost:%d"))),
                 "Unknown UnexpectedAnswer");
-        assertThatThrownBy(() -> ask(attacker.at("http://localhost:9200@127.0.0.1:%d"), login(home)))
+        assertThatThrownBy(() -> repositoryAt(attacker.at("http://localhost:9200@127.0.0.1:%d"), login(home)))
                 .isInstanceOf(KubernetesClientException.class)
                 .hasMessageContaining("without user name");
         client.resource("""
@@ -189,10 +193,10 @@ class E03CredentialsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E3 passwords stay when the Secret or the resource changes to another address")
+    @DisplayName("E3 no password is sent after the Secret or the resource changes to another address")
     void changesAreCheckedAgain() {
         String login = login(owner.at("http://localhost:%d"));
-        String repository = ask(owner.at("http://localhost:%d"), login);
+        String repository = repositoryAt(owner.at("http://localhost:%d"), login);
         becomes(repository, "Unknown Unauthorized");
         edit(login, Map.of("url", "https://moved.example.org"));
         becomes(repository, REFUSED);
@@ -200,8 +204,8 @@ class E03CredentialsTest extends OperatorTest {
 
         edit(login, Map.of("url", owner.at("http://localhost:%d")));
         becomes(repository, "Unknown Unauthorized");
-        assertThat(owner.credentials).hasSizeGreaterThanOrEqualTo(sent);
-        // The same name again, at once: nothing that the operator remembers of the first one opens the way.
+        assertThat(owner.credentials).hasSizeGreaterThan(sent);
+        // Recreates it at once with the same name. The operator must not reuse the check of the first resource.
         delete(repository);
         create(repository, attacker.at("http://localhost:%d"), login);
         becomes(repository, REFUSED);
@@ -211,13 +215,13 @@ class E03CredentialsTest extends OperatorTest {
         assertThat(attacker.requests).isEmpty();
     }
 
-    /** Else a resource would read internal services that only the operator can reach. */
+    /** Otherwise a user could read internal services that only the operator can reach. */
     @Test
     @DisplayName("E3 the status quotes no answer of a server that is not Elasticsearch")
-    void answersOfOthersAreNotQuoted() throws IOException {
+    void responsesOfOtherServersAreNotQuoted() throws IOException {
         String internal = "{\"error\":{\"type\":\"internal\",\"reason\":\"top-secret\"},\"top-secret\":1}";
         for (int status : List.of(200, 400, 404, 409, 500, 503)) {
-            ask(listener(status, Map.of(), internal).at("http://localhost:%d"), null);
+            repositoryAt(listener(status, Map.of(), internal).at("http://localhost:%d"), null);
         }
         patiently().untilAsserted(() -> assertThat(client.resources(SnapshotRepository.class)
                         .inNamespace(namespace)
@@ -257,8 +261,8 @@ class E03CredentialsTest extends OperatorTest {
                 s -> new SecretBuilder(s).withStringData(entries).build());
     }
 
-    /** Creates a repository there; gives its name. */
-    private String ask(String url, String secret) {
+    /** Creates a SnapshotRepository for this URL and returns its name. */
+    private String repositoryAt(String url, String secret) {
         String name = "r" + ++number;
         create(name, url, secret);
         return name;

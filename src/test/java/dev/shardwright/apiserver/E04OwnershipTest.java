@@ -43,14 +43,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** An object with our labels or with one of our names is not ours for that. */
-@DisplayName("E4 ours is proven, not labelled")
+/** The operator's labels or names on an object do not prove that the operator owns it. */
+@DisplayName("E4 labels and names do not prove ownership")
 @Controllers(ElasticCluster.class)
 class E04OwnershipTest extends OperatorTest {
     private static final String EDITOR = "editor";
 
     @Test
-    @DisplayName("E4 whoever may write ConfigMaps supplies neither pod templates nor scripts")
+    @DisplayName("E4 a user who can write ConfigMaps cannot inject pod templates or scripts")
     void configMapSuppliesNoPods() {
         ElasticCluster cluster = resource("es", SMALL);
         PodTemplateSpec bad = new PodTemplateSpecBuilder()
@@ -97,7 +97,7 @@ class E04OwnershipTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E4 Secrets that somebody prepared are neither used nor changed")
+    @DisplayName("E4 Secrets that another user created in advance are neither used nor changed")
     void preparedSecretsAreNotUsed() {
         try (KubernetesClient editor = editor()) {
             for (String name : List.of("es-ca", "es-elastic-user")) {
@@ -208,10 +208,13 @@ class E04OwnershipTest extends OperatorTest {
         assertThat(replicas("es-data")).isEqualTo(2);
     }
 
-    /** kubectl delete --cascade=orphan and apply again; a backup tool that brings objects back without owners. */
+    /**
+     * Happens after kubectl delete --cascade=orphan and a new apply, or when a backup tool restores objects without
+     * owner references.
+     */
     @Test
-    @DisplayName("E4 what an earlier resource left is taken over when the user says so, with its passwords and keys")
-    void orphansAreTakenOverWithConsent() {
+    @DisplayName("E4 orphaned objects are adopted when the user allows it, and keep their passwords and keys")
+    void orphansAreAdoptedWhenTheUserAllowsIt() {
         create("es", SMALL);
         settle();
         client.resource(live("es")).delete();
@@ -228,7 +231,7 @@ class E04OwnershipTest extends OperatorTest {
         Map<String, Map<String, String>> contents = contents();
         Map<String, Long> generations = generations();
         change(live("es"), m -> m.setAnnotations(Map.of(Labels.ADOPT_ORPHANS, "true")));
-        touch(secret("es-ca"), 1); // else it looks again after a minute
+        touch(secret("es-ca"), 1); // otherwise the next reconcile starts only after a minute
         String uid = live("es").getMetadata().getUid();
         patiently().untilAsserted(() -> assertThat(children("es"))
                 .hasSize(left.size())
@@ -240,16 +243,16 @@ class E04OwnershipTest extends OperatorTest {
                 .isEqualTo("False"));
     }
 
-    /** Without its label the cache does not show an object: whatever is planned then was planned without it. */
+    /** An object without the label is not in the cache, so the operator plans as if the object did not exist. */
     @Test
-    @DisplayName("E4 label taken off a Secret or a StatefulSet: the label comes back, and nothing else changes")
-    void onlyTheLabelComesBack() {
+    @DisplayName("E4 label removed from a Secret or a StatefulSet: the label is restored, and nothing else changes")
+    void onlyTheLabelIsRestored() {
         create("es", SMALL);
         settle();
         stop();
         Map<String, Map<String, String>> contents = contents();
         for (int i = 0; i < 5; i++) {
-            boundClaim("data-es-data-" + i); // a volume that was mounted may hold shards: none of these nodes may go
+            boundClaim("data-es-data-" + i); // a bound volume may hold shards, so these nodes must not be removed
         }
         change(statefulSet("es-data"), m -> m.getLabels().remove(Labels.MANAGED_BY));
         change(secret("es-elastic-user"), m -> m.getLabels().remove(Labels.MANAGED_BY));
@@ -270,22 +273,22 @@ class E04OwnershipTest extends OperatorTest {
 
     /** Its pods mount their files from ConfigMaps, and there is no ControllerRevision. */
     @Test
-    @DisplayName("E4 cluster of an earlier operator: no pod template changes, and its ConfigMaps stay until it does")
+    @DisplayName("E4 cluster of an earlier operator: pod templates do not change, and ConfigMaps stay while in use")
     void clusterOfAnEarlierOperatorIsTakenOver() {
         create("es", SMALL);
         settle();
         stop();
-        Stream.of("master", "data").forEach(this::makeEarlier);
+        Stream.of("master", "data").forEach(this::convertToEarlierVersion);
         Map<String, StatefulSet> before = Map.of("master", statefulSet("es-master"), "data", statefulSet("es-data"));
         Map<String, String> files = versions(configMaps());
         startOperator();
-        patiently().untilAsserted(() -> assertThat(records()).hasSize(2));
+        patiently().untilAsserted(() -> assertThat(revisions()).hasSize(2));
         settle();
         before.forEach((pool, set) -> {
             assertThat(statefulSet("es-" + pool).getSpec()).isEqualTo(set.getSpec());
             assertThat(statefulSet("es-" + pool).getMetadata().getGeneration())
                     .isEqualTo(set.getMetadata().getGeneration());
-            assertThat(records())
+            assertThat(revisions())
                     .filteredOn(r -> pool.equals(r.getMetadata().getLabels().get(Labels.REVISION_OF)))
                     .singleElement()
                     .satisfies(r -> assertThat(Revision.template(r))
@@ -320,20 +323,20 @@ class E04OwnershipTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E4 record of a revision deleted: made again from the StatefulSet, whose template stays")
-    void deletedRecordIsMadeAgain() {
+    @DisplayName("E4 a deleted ControllerRevision is recreated from the StatefulSet, whose template does not change")
+    void deletedControllerRevisionIsRecreated() {
         create("es", SMALL);
         settle();
         Map<String, Long> generations = generations();
-        List<String> names = names(records());
+        List<String> names = names(revisions());
         client.apps().controllerRevisions().inNamespace(namespace).delete();
-        patiently().untilAsserted(() -> assertThat(names(records())).isEqualTo(names));
+        patiently().untilAsserted(() -> assertThat(names(revisions())).isEqualTo(names));
         settle();
         assertThat(generations()).isEqualTo(generations);
     }
 
     @Test
-    @DisplayName("E4 annotations of a Secret say nothing about the password in it")
+    @DisplayName("E4 annotations of a Secret reveal nothing about its password")
     void passwordIsNotInAnyDigest() {
         create("es", SMALL);
         settle();
@@ -347,8 +350,7 @@ class E04OwnershipTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName(
-            "E4 config as long as it may be is accepted by the API server, a longer one is refused with the reason")
+    @DisplayName("E4 config near the size limit is accepted, and a longer one is refused with the reason")
     void configHasALimit() {
         create("es", SMALL + "config: {a.b: " + "x".repeat(220 * 1024) + "}\n");
         patiently().untilAsserted(() -> assertThat(statefulSet("es-data")).isNotNull());
@@ -379,8 +381,8 @@ class E04OwnershipTest extends OperatorTest {
                 .build());
     }
 
-    /** Turns the StatefulSet of a pool into what an earlier operator made. */
-    private void makeEarlier(String pool) {
+    /** Replaces the StatefulSet of a pool with one as an earlier operator version created it. */
+    private void convertToEarlierVersion(String pool) {
         StatefulSet now = statefulSet("es-" + pool);
         String revision =
                 Names.revision("es", pool, now.getMetadata().getAnnotations().get(Labels.REVISION));
@@ -418,7 +420,7 @@ class E04OwnershipTest extends OperatorTest {
                 .build();
     }
 
-    /** The record of a revision as earlier operators kept it. */
+    /** The ConfigMap in which earlier operator versions stored a revision. */
     private ConfigMap files(String name, String pool, String template) {
         return new ConfigMapBuilder()
                 .withMetadata(labelled(name, Map.of(Labels.POOL, pool)))
@@ -437,7 +439,7 @@ class E04OwnershipTest extends OperatorTest {
                 .build();
     }
 
-    /** Somebody with the rights of the role edit in this namespace, and no others. */
+    /** A client that has only the rights of the role edit, in this namespace. */
     private KubernetesClient editor() {
         client.resource(new RoleBindingBuilder()
                         .withNewMetadata()
@@ -467,7 +469,7 @@ class E04OwnershipTest extends OperatorTest {
         return client.secrets().inNamespace(namespace).list().getItems();
     }
 
-    private List<ControllerRevision> records() {
+    private List<ControllerRevision> revisions() {
         return client.apps().controllerRevisions().inNamespace(namespace).list().getItems();
     }
 

@@ -10,13 +10,13 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Volumes of another cluster are never used, and no node is stopped undrained. */
+/** Volumes of another cluster are never used, and no node is stopped before it is drained. */
 @DisplayName("E5 volumes of other clusters, and nodes without a StatefulSet")
 @Controllers(ElasticCluster.class)
 class E05ForeignVolumesTest extends OperatorTest {
     private static final String SMALLER = SMALL.replace("replicas: 2", "replicas: 1");
 
-    /** Cluster logs with pool eu-data and cluster logs-eu with pool data make the same names. */
+    /** Cluster logs with pool eu-data and cluster logs-eu with pool data have the same claim names. */
     @Test
     @DisplayName("E5 a cluster is not formed over volumes that another cluster left")
     void keptVolumesOfAnotherClusterAreNotUsed() {
@@ -42,7 +42,7 @@ class E05ForeignVolumesTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E5 a pool does not grow over a volume of another cluster; the other pools go on")
+    @DisplayName("E5 a pool does not grow over a volume of another cluster; the other pools are reconciled")
     void poolThatGrowsOverForeignVolumes() {
         keepClaim("data-es-x-y-0", Labels.of("es-x"));
         keepClaim("data-es-data-2", Map.of());
@@ -68,9 +68,9 @@ class E05ForeignVolumesTest extends OperatorTest {
                 .isEqualTo("False"));
     }
 
-    /** {@code kubectl delete --cascade=orphan} while the operator is away and nodes are to leave. */
+    /** {@code kubectl delete --cascade=orphan} while the operator is stopped and a scale-down is pending. */
     @Test
-    @DisplayName("E5 a StatefulSet that is made anew stops no node that was left behind")
+    @DisplayName("E5 a recreated StatefulSet stops no orphaned pod")
     void statefulSetDeletedWithoutItsPods() {
         create("es", SMALL);
         patiently().untilAsserted(() -> assertThat(statefulSet("es-data")).isNotNull());
@@ -89,10 +89,10 @@ class E05ForeignVolumesTest extends OperatorTest {
         startOperator();
         patiently().untilAsserted(() -> assertThat(replicas("es-data")).isEqualTo(2));
         settle();
-        assertThat(replicas("es-data")).as("nobody has drained es-data-1").isEqualTo(2);
+        assertThat(replicas("es-data")).as("es-data-1 is not drained").isEqualTo(2);
     }
 
-    /** A pod as a StatefulSet of the cluster makes it, on which Elasticsearch runs. */
+    /** Creates a running Elasticsearch pod with the metadata of the StatefulSet's template and without an owner. */
     private void orphan(String pool, int ordinal) {
         var template = statefulSet("es-" + pool).getSpec().getTemplate();
         var pod = client.resource(new PodBuilder()

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Argo CD takes an object with the label app.kubernetes.io/instance and without an owner for its own, and prunes it. So none
- * of the operator's objects may be both.
+ * Argo CD prunes an object that has the label app.kubernetes.io/instance and no owner. Each object of the operator must
+ * therefore have an owner, or not have this label.
  */
 @DisplayName("E6 kept volumes survive GitOps")
 @Controllers(ElasticCluster.class)
 class E06KeptVolumesTest extends OperatorTest {
     @Test
-    @DisplayName("E6 no object without an owner has the label by which Argo CD tracks")
+    @DisplayName("E6 no object without an owner has the tracking label of Argo CD")
     void noObjectWithoutOwnerIsTracked() {
         create("es", SMALL);
         settle();
@@ -34,7 +34,7 @@ class E06KeptVolumesTest extends OperatorTest {
                         || !o.getMetadata().getLabels().containsKey(Labels.INSTANCE));
     }
 
-    /** The template of such a StatefulSet cannot change, and goes on to make claims with the label. */
+    /** The claim template of an existing StatefulSet is immutable, so new claims still get the label. */
     @Test
     @DisplayName("E6 claims of earlier operators lose the label, once; nothing else of them changes")
     void labelIsRemovedFromExistingClaims() {
@@ -57,11 +57,11 @@ class E06KeptVolumesTest extends OperatorTest {
                 .build());
         settle();
         assertThat(claims().getFirst().getMetadata().getLabels())
-                .as("somebody wants it so")
+                .as("a user added the label again")
                 .containsEntry(Labels.INSTANCE, "es");
     }
 
-    /** As the StatefulSet controller makes it. */
+    /** Creates a claim from the template, as the StatefulSet controller does. */
     private PersistentVolumeClaim claim(PersistentVolumeClaim template, Map<String, String> more) {
         return client.resource(new PersistentVolumeClaimBuilder(template)
                         .editMetadata()

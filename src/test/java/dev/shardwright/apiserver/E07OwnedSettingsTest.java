@@ -25,20 +25,20 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Settings that the operator owns, in every way in which a user can set them, and the rest that it relies on in pods. */
+/** Tests each way in which a user can override a setting that the operator owns, or a pod field that it relies on. */
 @DisplayName("E7 What the operator relies on cannot be overridden by accident")
 @Controllers(ElasticCluster.class)
 class E07OwnedSettingsTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
-    private static final String FOUNDING = "cluster.initial_master_nodes";
+    private static final String INITIAL_MASTERS = "cluster.initial_master_nodes";
 
-    /** Owned settings, as a list of the words that the message must have and the field of the data pool that sets it. */
+    /** Each case has a field of the data pool that overrides something, and the words that the message must contain. */
     private static List<Case> cases() {
         List<Case> cases = new ArrayList<>();
         Map.of(
                         "cluster.name",
                         "metadata.name",
-                        FOUNDING,
+                        INITIAL_MASTERS,
                         "only while the cluster forms",
                         "discovery.type",
                         "clusters of any size",
@@ -110,7 +110,7 @@ class E07OwnedSettingsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E7 new cluster: the condition names field and way out, and nothing is made")
+    @DisplayName("E7 new cluster: the condition names the field and the fix, and nothing is created")
     void newCluster() {
         List<Case> cases = cases();
         for (int i = 0; i < cases.size(); i++) {
@@ -131,7 +131,7 @@ class E07OwnedSettingsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E7 running cluster: nothing changes, and the corrected spec is followed")
+    @DisplayName("E7 running cluster: nothing changes, and the corrected spec is applied")
     void runningCluster() {
         adopted("es");
         Map<String, String> before = versions("es");
@@ -153,32 +153,37 @@ class E07OwnedSettingsTest extends OperatorTest {
         });
     }
 
-    /** An earlier operator accepted the variable. Its cluster runs on, and a new pod on an empty volume must not use it. */
+    /**
+     * An earlier operator version accepted the variable. The cluster keeps running, and a new pod on an empty volume
+     * must not use the variable.
+     */
     @Test
-    @DisplayName("E7 operator upgrade: new pods of a cluster with such a variable cannot found a second cluster")
+    @DisplayName("E7 operator upgrade: new pods of a cluster with such a variable cannot form a second cluster")
     void earlierOperator() {
         adopted("es");
         stop();
         StatefulSet made = statefulSet("es-master");
         apply(made, c -> {
             List<EnvVar> env = new ArrayList<>(c.getEnv());
-            env.add(new EnvVar(FOUNDING, "es-master-0", null));
+            env.add(new EnvVar(INITIAL_MASTERS, "es-master-0", null));
             c.setEnv(env);
             return c;
         });
-        assertThat(variables("es-master")).containsEntry(FOUNDING, "es-master-0");
+        assertThat(variables("es-master")).containsEntry(INITIAL_MASTERS, "es-master-0");
         update(
                 "es",
                 SMALL.replace(
                         "roles: [master],",
                         "roles: [master], podTemplate: {spec: {containers: [" + "{name: elasticsearch, env: [{name: "
-                                + FOUNDING + ", value: es-master-0}]}]}},"));
+                                + INITIAL_MASTERS + ", value: es-master-0}]}]}},"));
 
         startOperator();
 
         patiently().untilAsserted(() -> {
-            assertThat(stalled("es").getMessage()).contains("`" + FOUNDING + "`");
-            assertThat(variables("es-master")).containsEntry(FOUNDING, "[]").containsKey("POD_NAME");
+            assertThat(stalled("es").getMessage()).contains("`" + INITIAL_MASTERS + "`");
+            assertThat(variables("es-master"))
+                    .containsEntry(INITIAL_MASTERS, "[]")
+                    .containsKey("POD_NAME");
         });
         assertThat(replicas("es-master")).isEqualTo(3);
         assertThat(revision("es-master"))
@@ -195,15 +200,15 @@ class E07OwnedSettingsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E7 formation recorded: new masters read no offer to form a cluster, whoever makes it")
-    void noOfferOnceFormed() {
+    @DisplayName("E7 formation recorded: new masters do not mount the bootstrap ConfigMap, whoever creates it")
+    void bootstrapConfigMapIsNotMountedAfterFormation() {
         create("es", SMALL);
         settle();
-        assertThat(offer("es-master").getConfigMap().getName()).isEqualTo("es-bootstrap");
+        assertThat(bootstrapVolume("es-master").getConfigMap().getName()).isEqualTo("es-bootstrap");
         claims("es");
         patiently().untilAsserted(() -> {
-            assertThat(offer("es-master").getEmptyDir()).isNotNull();
-            assertThat(offer("es-master").getConfigMap()).isNull();
+            assertThat(bootstrapVolume("es-master").getEmptyDir()).isNotNull();
+            assertThat(bootstrapVolume("es-master").getConfigMap()).isNull();
             assertThat(client.configMaps()
                             .inNamespace(namespace)
                             .withName("es-bootstrap")
@@ -212,22 +217,25 @@ class E07OwnedSettingsTest extends OperatorTest {
         });
     }
 
-    private Volume offer(String statefulSet) {
+    private Volume bootstrapVolume(String statefulSet) {
         return statefulSet(statefulSet).getSpec().getTemplate().getSpec().getVolumes().stream()
                 .filter(v -> v.getName().equals("bootstrap"))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** What is in the ConfigMap is known only in the pod: the prepare container looks at it before Elasticsearch starts. */
+    /**
+     * The content of the ConfigMap is known only in the pod. The prepare container checks it before Elasticsearch
+     * starts.
+     */
     @Test
-    @DisplayName("E7 envFrom: accepted, checked in the pod, and cannot found a second cluster")
+    @DisplayName("E7 envFrom: accepted, checked in the pod, and cannot form a second cluster")
     void envFrom() {
         claims("es");
         create("es", elasticsearch("envFrom: [{configMapRef: {name: mine}}]").spec());
         patiently().untilAsserted(() -> assertThat(statefulSet("es-data")).isNotNull());
         assertThat(variables("es-data"))
-                .containsEntry(FOUNDING, "[]")
+                .containsEntry(INITIAL_MASTERS, "[]")
                 .containsEntry("ES_SETTING_DISCOVERY_TYPE", "multi-node");
         Container prepare = statefulSet("es-data").getSpec().getTemplate().getSpec().getInitContainers().stream()
                 .filter(c -> c.getName().equals(Names.PREPARE_CONTAINER))
@@ -253,7 +261,7 @@ class E07OwnedSettingsTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(volumes("es-data")).doesNotContain("http-certs"));
 
         stop();
-        nodeRuns("es");
+        reportRunningNode("es");
         assertThatThrownBy(() -> client.resource(resource("es", SMALL)).update())
                 .hasMessageContaining("http.tls.disabled can change only while no node runs")
                 .hasMessageContaining("hibernate: true");
@@ -265,8 +273,8 @@ class E07OwnedSettingsTest extends OperatorTest {
                 .toList();
     }
 
-    /** Says so in the status, in place of the operator. */
-    private void nodeRuns(String cluster) {
+    /** Writes a running node into the status, as the operator would. */
+    private void reportRunningNode(String cluster) {
         editStatus(live(cluster), c -> {
             ElasticClusterStatus s = c.getStatus();
             c.setStatus(new ElasticClusterStatus(
@@ -285,7 +293,7 @@ class E07OwnedSettingsTest extends OperatorTest {
         });
     }
 
-    /** A cluster over volumes that say that it has formed. */
+    /** Creates a cluster that adopts volume claims with a cluster UUID label. */
     private void adopted(String cluster) {
         claims(cluster);
         create(cluster, SMALL);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What is registered in Elasticsearch under the name that a SnapshotRepository wants. */
+/** Tests what happens when Elasticsearch already has a repository with the name that a SnapshotRepository uses. */
 @DisplayName("E9 repositories that others registered are never replaced or removed")
 @Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, Migration.class})
 class E09RepositoriesApiServerTest extends BackupTest {
@@ -21,8 +21,8 @@ class E09RepositoriesApiServerTest extends BackupTest {
             new RepositoryInfo("fs", Optional.of("uuid"), Map.of("location", "/theirs"));
 
     @Test
-    @DisplayName("E9 a registration of another place stays, and the status says what to do")
-    void registrationOfAnotherPlaceStays() {
+    @DisplayName("E9 a registration with another location is kept, and the status says what to do")
+    void registrationWithAnotherLocationIsKept() {
         search.change(c -> c.repositories.put("backups", THEIRS));
         repository("backups", "/snap", DEREGISTER);
         becomes(
@@ -39,8 +39,8 @@ class E09RepositoriesApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E9 a registration of the same place is used as it is, and stays when the resource goes")
-    void registrationOfTheSamePlaceIsUsed() {
+    @DisplayName("E9 a registration with the same location is used unchanged, and kept when the resource is deleted")
+    void registrationWithTheSameLocationIsUsed() {
         RepositoryInfo tuned = new RepositoryInfo(
                 "fs", Optional.of("uuid"), Map.of("location", "/snap", "max_snapshot_bytes_per_sec", "9mb"));
         search.change(c -> c.repositories.put("backups", tuned));
@@ -52,7 +52,7 @@ class E09RepositoriesApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E9 a Migration waits, and leaves the repository of the source that has its name")
+    @DisplayName("E9 a Migration waits, and does not change a repository with the same name in the source")
     void migrationLeavesARepositoryOfTheSource() throws Exception {
         search.change(c -> c.repositories.put("move", THEIRS));
         try (FakeSearch target = new FakeSearch()) {
@@ -75,7 +75,7 @@ class E09RepositoriesApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E9 its own registration follows the spec over restarts of the operator, and goes with the resource")
+    @DisplayName("E9 the operator's registration follows the spec across restarts, and is removed with the resource")
     void ownRegistrationFollowsTheSpec() {
         repository("backups", "/snap", DEREGISTER);
         becomes(SnapshotRepository.class, "backups", "Ready", "True Verified");
@@ -92,8 +92,8 @@ class E09RepositoriesApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E9 what somebody registers in place of the operator's registration is theirs")
-    void whatReplacesTheOwnRegistrationStays() {
+    @DisplayName("E9 a registration that replaced the operator's registration is not changed or removed")
+    void registrationThatReplacedTheOperatorsIsKept() {
         repository("backups", "/snap", DEREGISTER);
         becomes(SnapshotRepository.class, "backups", "Ready", "True Verified");
         search.change(c -> c.repositories.put("backups", THEIRS));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Restores on a cluster outside, with a real API server. */
+/** Restores on an external cluster, with a real API server. */
 @Controllers({SnapshotRepository.class, Snapshot.class, Restore.class})
 class E10RestoreApiServerTest extends BackupTest {
     private static final String REFRESH = "index.refresh_interval";
@@ -28,19 +28,19 @@ class E10RestoreApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E10 a Restore that is deleted in the foreground puts its settings back")
+    @DisplayName("E10 a Restore that is deleted in the foreground reverts its settings")
     void foregroundDeletion() {
-        restoring();
+        startUnfinishedRestore();
 
         client.resources(Restore.class)
                 .inNamespace(namespace)
                 .withName("back")
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
-        deleteWhatItOwns();
+        deleteOwnedConfigMaps();
 
         patiently().until(() -> search.restored().values().stream().allMatch(Map::isEmpty));
-        // No garbage collector runs here, whose finalizer is the last one.
+        // Only the finalizer of the garbage collector remains, because no garbage collector runs here.
         patiently()
                 .until(
                         () -> get(Restore.class, "back").getMetadata().getFinalizers(),
@@ -48,10 +48,10 @@ class E10RestoreApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E10 a deleted Restore waits for its cluster and says so, also after a restart; an annotation"
-            + " ends that")
+    @DisplayName("E10 a deleted Restore waits for its cluster and reports it, also after a restart; an annotation"
+            + " forces the deletion")
     void clusterDoesNotAnswer() {
-        restoring();
+        startUnfinishedRestore();
         search.locked.set(true);
         client.resource(get(Restore.class, "back")).delete();
         becomes(
@@ -78,8 +78,8 @@ class E10RestoreApiServerTest extends BackupTest {
     @Test
     @DisplayName("E10 a namespace that is deleted with the Secret of its cluster does not hang")
     void namespaceWithoutSecret() {
-        secured();
-        restoring();
+        useRepositoryWithCredentials();
+        startUnfinishedRestore();
         stop();
         client.namespaces().withName(namespace).delete();
         client.secrets().inNamespace(namespace).withName("user").delete();
@@ -90,10 +90,10 @@ class E10RestoreApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E10 a Secret that is deleted before the Restore does not keep the settings from being put back")
-    void secretGoesFirst() {
-        secured();
-        restoring();
+    @DisplayName("E10 the settings are reverted even if the Secret is deleted before the Restore")
+    void secretIsDeletedFirst() {
+        useRepositoryWithCredentials();
+        startUnfinishedRestore();
         client.secrets().inNamespace(namespace).withName("user").delete();
         client.resource(get(Restore.class, "back")).delete();
 
@@ -102,10 +102,10 @@ class E10RestoreApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E10 a deleted Restore does not send a password to an address that the Secret names no more")
-    void addressIsWithdrawn() {
-        secured();
-        restoring();
+    @DisplayName("E10 a deleted Restore does not send a password to an address that the Secret no longer lists")
+    void addressIsRemovedFromTheSecret() {
+        useRepositoryWithCredentials();
+        startUnfinishedRestore();
         edit(secret("user"), secret -> {
             secret.setStringData(Map.of("url", "https://other.example.org"));
             return secret;
@@ -118,10 +118,9 @@ class E10RestoreApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName(
-            "E10 a Restore that an earlier version of the operator has begun is ended, and its settings are put back")
-    void begunByAnEarlierVersion() {
-        restoring();
+    @DisplayName("E10 a Restore started by an earlier operator version completes, and its settings are reverted")
+    void startedByAnEarlierVersion() {
+        startUnfinishedRestore();
         stop();
         Restore restore = get(Restore.class, "back");
         String record = restore.getStatus().record().replace("\"missing\":{},", "");
@@ -135,7 +134,7 @@ class E10RestoreApiServerTest extends BackupTest {
             r.setStatus(r.getStatus().toBuilder().record(null).build());
             return r;
         });
-        search.copies.set(true);
+        search.restoresFinish.set(true);
         startOperator();
 
         becomes(Restore.class, "back", "Succeeded", "True Verified");
@@ -170,7 +169,7 @@ class E10RestoreApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("E10 restored indices have no lifecycle policy, unless that is wanted")
+    @DisplayName("E10 restored indices have no lifecycle policy, unless the spec keeps it")
     void lifecyclePolicies() {
         make("Snapshot", "first", "repositoryRef: {name: backups}");
         restore("");
@@ -187,10 +186,10 @@ class E10RestoreApiServerTest extends BackupTest {
         assertThat(search.lastRestore.get()).doesNotContain("lifecycle").contains("\"partial\":true");
     }
 
-    /** The settings are changed, and the shards are under way. */
-    private void restoring() {
+    /** Starts a Restore and waits until it has changed the index settings. The shards stay in recovery. */
+    private void startUnfinishedRestore() {
         make("Snapshot", "first", "repositoryRef: {name: backups}");
-        search.copies.set(false);
+        search.restoresFinish.set(false);
         restore("");
         patiently()
                 .until(() -> search.restored().size() == 2
@@ -201,8 +200,8 @@ class E10RestoreApiServerTest extends BackupTest {
         make("Restore", "back", "snapshotRef: {name: first}\nrename: {pattern: (.+), replacement: copy-$1}\n" + more);
     }
 
-    /** The repository is at a cluster that is asked with a password. */
-    private void secured() {
+    /** Recreates the repository with a Secret that has the credentials for the cluster. */
+    private void useRepositoryWithCredentials() {
         delete(SnapshotRepository.class, "backups");
         client.resource(new SecretBuilder()
                         .withNewMetadata()
@@ -218,8 +217,8 @@ class E10RestoreApiServerTest extends BackupTest {
                 "external: {url: \"%s\", credentialsSecretName: user}\nfs: {location: /snap}".formatted(search.url()));
     }
 
-    /** As the garbage collector does before it lets the owner go. */
-    private void deleteWhatItOwns() {
+    /** Deletes the ConfigMaps that the Restore owns, as the garbage collector does in a foreground deletion. */
+    private void deleteOwnedConfigMaps() {
         client.configMaps().inNamespace(namespace).list().getItems().stream()
                 .filter(map -> map.getMetadata().getOwnerReferences().stream()
                         .anyMatch(owner -> owner.getName().equals("back")))

@@ -43,7 +43,7 @@ class E11RightsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E11 in one namespace the operator needs no right outside of it, and nothing that it is refused")
+    @DisplayName("E11 in one namespace the operator needs no right outside of it, and no request is forbidden")
     void oneNamespaceIsEnough() throws Exception {
         assertThat(server.kubectl("kustomize", "deploy/namespaced").output())
                 .contains("kind: Role\n", "QUARKUS_OPERATOR_SDK_NAMESPACES")
@@ -85,7 +85,7 @@ class E11RightsTest extends OperatorTest {
     @Test
     @ResourceLock(ManifestsTest.RIGHTS)
     @DisplayName("E11 zones: without the right to read nodes the status names the manifests that give it")
-    void zonesNeedARightOfTheirOwn() {
+    void zonesNeedAnAdditionalRight() {
         clock.stop(clock.instant());
         long mark = server.auditLog().mark();
         create("zoned", ZONES + SMALL);
@@ -100,7 +100,7 @@ class E11RightsTest extends OperatorTest {
         assertThat(statefulSet("zoned-data")).isNull();
         assertThat(server.auditLog().since(mark, SERVICE_ACCOUNT + "/" + namespace))
                 .filteredOn(call -> call.resource().equals("nodes"))
-                .as("asked once a minute")
+                .as("nodes are requested at most once a minute")
                 .hasSize(1);
 
         try {
@@ -123,7 +123,7 @@ class E11RightsTest extends OperatorTest {
 
     @Test
     @DisplayName("E11 drills: without the right to create clusters the status names the manifests that give it")
-    void clustersOfDrillsNeedARightOfTheirOwn() {
+    void drillClustersNeedAnAdditionalRight() {
         apply("SnapshotSchedule", "nightly", """
                 schedule: 0 2 * * *
                 template: {spec: {repositoryRef: {name: backups}}}
@@ -150,8 +150,8 @@ class E11RightsTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E11 admission policy: who may not read Secrets cannot use the kinds that give access to them")
-    void admissionPolicyAsksForTheRightToReadSecrets() {
+    @DisplayName("E11 admission policy: a user who cannot read Secrets cannot use the kinds that expose them")
+    void admissionPolicyRequiresTheRightToReadSecrets() {
         String repository = """
                 apiVersion: shardwright.dev/v1alpha1
                 kind: SnapshotRepository
@@ -185,7 +185,7 @@ class E11RightsTest extends OperatorTest {
                             () -> intern.resource(repository.formatted("r" + tried[0]++, namespace))
                                     .create())
                     .hasMessageContaining("only users who may get Secrets there can create or change it"));
-            // The operator works on with what is there, and people with more rights do as before.
+            // The operator still reconciles existing resources. Users who can read Secrets are not affected.
             create("es", SMALL);
             patiently()
                     .until(() -> client.resource(repository.formatted("before", namespace))

@@ -11,15 +11,15 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What can't recover by itself says so. */
-@DisplayName("E12 masters that cannot elect one of them")
+/** A cluster that cannot recover by itself reports this in its status. */
+@DisplayName("E12 master nodes that cannot elect a master")
 @Controllers(ElasticCluster.class)
 class E12MastersLostTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
 
     @Test
     @DisplayName(
-            "E12 master pool renamed over kept volumes: Stalled names them, nothing is made, the old name recovers")
+            "E12 master pool renamed over kept volumes: Stalled names them, nothing is created, the old name fixes it")
     void masterPoolRenamed() {
         for (int i = 0; i < 3; i++) {
             Map<String, String> labels = new HashMap<>(Labels.of("es"));
@@ -52,7 +52,7 @@ class E12MastersLostTest extends OperatorTest {
 
     @Test
     @DisplayName("E12 data that is not wanted: after its volumes are deleted, a new cluster forms")
-    void keptVolumesGivenUp() {
+    void keptVolumesAreDeleted() {
         Map<String, String> labels = new HashMap<>(Labels.of("es"));
         labels.put(Labels.CLUSTER_UUID, Labels.uuidAsLabel(UUID));
         labels.put(Labels.MASTER_ELIGIBLE, "true");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Manifests that people bring from other charts and operators. */
-@DisplayName("F1 podTemplate means what it says")
+@DisplayName("F1 podTemplate is applied as written, or refused")
 @Controllers(ElasticCluster.class)
 class F01PodTemplateTest extends OperatorTest {
     private static final String POOL = """
@@ -64,7 +64,7 @@ class F01PodTemplateTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("F1 U6, U18 settings and the password in variables are refused with the way out")
+    @DisplayName("F1 U6, U18 settings and the password in variables are refused, and the message names the fix")
     void variables() {
         create("u6", spec("", container("env: [{name: cluster.initial_master_nodes, value: u6-all-0}]")));
         create("u18", spec("", container("env: [{name: ELASTIC_PASSWORD, value: x}]")));
@@ -73,7 +73,7 @@ class F01PodTemplateTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("F1 U7 memory in podTemplate: the heap follows")
+    @DisplayName("F1 U7 memory in podTemplate: the heap size is derived from it")
     void memory() {
         create("es", spec("", container("resources: {requests: {memory: 700Mi}, limits: {memory: 700Mi}}")));
         assertThat(template("es").getMetadata().getAnnotations().get(Labels.FILE + "heap.options"))
@@ -81,8 +81,7 @@ class F01PodTemplateTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName(
-            "F1 U8 the init containers of the manuals start: image of Elasticsearch, and root where it is asked for")
+    @DisplayName("F1 U8 init containers from the manuals get the Elasticsearch image, and run as root if requested")
     void initContainers() {
         create("es", spec("", """
                 podTemplate: {spec: {initContainers: [
@@ -128,7 +127,7 @@ class F01PodTemplateTest extends OperatorTest {
                         .endSpec()
                         .build())
                 .create();
-        // As the controller of Kubernetes does.
+        // Sets the status, as the quota controller does.
         client.resource(new ResourceQuotaBuilder(quota)
                         .withNewStatus()
                         .withHard(hard)

@@ -62,17 +62,17 @@ final class FakeSearch implements AutoCloseable {
     private final FakeElasticsearch cluster = new FakeElasticsearch();
     private final List<String> changes = new CopyOnWriteArrayList<>();
     /** While false, shards that are restored stay in progress. */
-    final AtomicBoolean copies = new AtomicBoolean(true);
+    final AtomicBoolean restoresFinish = new AtomicBoolean(true);
     /** The body of the last request that started a restore. */
     final AtomicReference<String> lastRestore = new AtomicReference<>();
     /** While true, no snapshot can be deleted. */
-    final AtomicBoolean keeps = new AtomicBoolean();
+    final AtomicBoolean deletionFails = new AtomicBoolean();
     /** The version of its node. */
     final AtomicReference<String> version = new AtomicReference<>("8.19.21");
-    /** While true, nobody may do anything. */
+    /** While true, every request gets status 401. */
     final AtomicBoolean locked = new AtomicBoolean();
 
-    /** While true, it closes each connection without an answer. It keeps its port, so that no other test gets it. */
+    /** While true, closes each connection without a response. The port stays bound, so that no other test gets it. */
     final AtomicBoolean unreachable = new AtomicBoolean();
 
     private record Answer(int status, Object json) {
@@ -109,29 +109,29 @@ final class FakeSearch implements AutoCloseable {
         return url("localhost");
     }
 
-    /** By another name of this host. */
+    /** The URL with another name of this host. */
     String url(String host) {
         return "http://" + host + ":" + server.getAddress().getPort();
     }
 
-    /** Methods and paths of everything that changed something. */
+    /** The method and path of each write request. */
     List<String> changes() {
         return changes;
     }
 
-    // ---- what tests see and change
+    // ---- state that tests read and change
 
     synchronized void change(Consumer<FakeElasticsearch> change) {
         change.accept(cluster);
     }
 
-    /** Whether snapshots end. */
+    /** Sets whether snapshots finish at once or stay in progress. */
     synchronized void finishes(boolean is) {
-        cluster.snapshotsTake = Duration.ofDays(is ? 0 : 1);
-        cluster.snapshots.values().forEach(snapshot -> snapshot.end = snapshot.start.plus(cluster.snapshotsTake));
+        cluster.snapshotDuration = Duration.ofDays(is ? 0 : 1);
+        cluster.snapshots.values().forEach(snapshot -> snapshot.end = snapshot.start.plus(cluster.snapshotDuration));
     }
 
-    /** All snapshots end without a shard. */
+    /** Makes all existing and future snapshots end with state FAILED. */
     synchronized void fail() {
         cluster.outcome = SnapshotInfo.State.FAILED;
         cluster.snapshots.values().forEach(snapshot -> snapshot.outcome = cluster.outcome);
@@ -153,7 +153,7 @@ final class FakeSearch implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** The settings that restored indices have besides the usual ones. */
+    /** The settings of each restored index, without the number of replicas and the creation date. */
     synchronized Map<String, Map<String, String>> restored() {
         Map<String, Map<String, String>> restored = new TreeMap<>();
         cluster.indices.values().stream().filter(i -> i.source.isPresent()).forEach(index -> {
@@ -196,7 +196,7 @@ final class FakeSearch implements AutoCloseable {
 
     private synchronized Answer answer(String method, String[] path, String text) throws IOException {
         JsonNode body = JSON.readTree(text.isEmpty() ? "{}" : text);
-        FakeIndex.Shard next = copies.get() ? FakeIndex.Shard.STARTED : FakeIndex.Shard.COPYING;
+        FakeIndex.Shard next = restoresFinish.get() ? FakeIndex.Shard.STARTED : FakeIndex.Shard.COPYING;
         cluster.indices.values().forEach(i -> i.shards.replaceAll(s -> s == FakeIndex.Shard.STARTED ? s : next));
         return switch (path[0]) {
             case "" ->
@@ -227,7 +227,7 @@ final class FakeSearch implements AutoCloseable {
         return names.stream().collect(Collectors.toMap(name -> name, json));
     }
 
-    /** It does not tell its disks. */
+    /** Refuses requests for cluster settings with 403, so the operator cannot check the disk watermarks. */
     private Answer cluster(String[] path) {
         if (path[1].equals("settings")) {
             return new Answer(403, Map.of());
@@ -325,7 +325,7 @@ final class FakeSearch implements AutoCloseable {
             return Answer.missing("snapshot_missing_exception");
         }
         if (method.equals("DELETE")) {
-            return keeps.get()
+            return deletionFails.get()
                     ? Answer.refused(500, "repository_exception", "the bucket is locked")
                     : Answer.of(cluster.deleteSnapshot(repository, name), done -> DONE);
         }

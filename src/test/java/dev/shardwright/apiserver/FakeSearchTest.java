@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The fake over HTTP, with the client of the operator: each request is understood, and so is each answer. */
+/** Calls the fake with the operator's HTTP client, to check that requests and responses are compatible. */
 class FakeSearchTest {
     private final FakeSearch search = new FakeSearch();
     private final HttpData client =
@@ -40,7 +40,7 @@ class FakeSearchTest {
         search.close();
     }
 
-    private static <T> T granted(Reply<Outcome<T>> reply) {
+    private static <T> T accepted(Reply<Outcome<T>> reply) {
         assertThat(reply).isInstanceOf(Reply.Answer.class);
         assertThat(reply.asOptional().orElseThrow()).isInstanceOf(Outcome.Accepted.class);
         return ((Outcome.Accepted<T>) reply.asOptional().orElseThrow()).value();
@@ -48,15 +48,15 @@ class FakeSearchTest {
 
     @Test
     void indicesAreReadAndBlocked() {
-        assertThat(granted(client.indices(List.of())))
+        assertThat(accepted(client.indices(List.of())))
                 .extracting(IndexDetails::name)
                 .containsOnly("logs", "orders");
-        assertThat(granted(client.count("logs"))).isEqualTo(7);
-        assertThat(granted(client.operations(List.of("logs"))))
+        assertThat(accepted(client.count("logs"))).isEqualTo(7);
+        assertThat(accepted(client.operations(List.of("logs"))))
                 .containsExactly(Map.entry("logs", new IndexOperations("u-logs", 1, 7)));
-        assertThat(granted(client.blockWrites("logs"))).isEqualTo(WriteBlock.ADDED);
+        assertThat(accepted(client.blockWrites("logs"))).isEqualTo(WriteBlock.ADDED);
         assertThat(search.blocked()).containsExactly("logs");
-        granted(client.allowWrites("logs"));
+        accepted(client.allowWrites("logs"));
         assertThat(search.blocked()).isEmpty();
         assertThat(client.aliases()).isEqualTo(Reply.answer(List.of()));
         assertThat(client.dataStreams()).isEqualTo(Reply.answer(List.of()));
@@ -67,29 +67,29 @@ class FakeSearchTest {
     @Test
     void aSnapshotIsTakenAndRestored() {
         assertThat(client.repository("r")).isEqualTo(Reply.answer(Optional.empty()));
-        granted(client.putRepository("r", "fs", Map.of("location", "/snap")));
+        accepted(client.putRepository("r", "fs", Map.of("location", "/snap")));
         assertThat(client.repository("r")
                         .asOptional()
                         .orElseThrow()
                         .orElseThrow()
                         .settings())
                 .containsEntry("location", "/snap");
-        assertThat(granted(client.verifyRepository("r"))).hasSize(2);
+        assertThat(accepted(client.verifyRepository("r"))).hasSize(2);
 
         search.finishes(false);
         List<String> both = List.of("logs", "orders");
-        granted(client.startSnapshot(
+        accepted(client.startSnapshot(
                 "r", "s", new NewSnapshot(both, false, false, false, List.of(), Map.of("a", "b"))));
-        assertThat(granted(client.snapshot("r", "s")).orElseThrow().state()).isEqualTo(SnapshotInfo.State.IN_PROGRESS);
-        assertThat(granted(client.progress("r", "s"))).isPresent();
+        assertThat(accepted(client.snapshot("r", "s")).orElseThrow().state()).isEqualTo(SnapshotInfo.State.IN_PROGRESS);
+        assertThat(accepted(client.progress("r", "s"))).isPresent();
         search.finishes(true);
-        SnapshotInfo taken = granted(client.snapshot("r", "s")).orElseThrow();
+        SnapshotInfo taken = accepted(client.snapshot("r", "s")).orElseThrow();
         assertThat(taken.state()).isEqualTo(SnapshotInfo.State.SUCCESS);
         assertThat(taken.indices()).isEqualTo(both);
         assertThat(taken.metadata()).containsEntry("a", "b");
 
-        search.copies.set(false);
-        granted(client.startRestore(
+        search.restoresFinish.set(false);
+        accepted(client.startRestore(
                 "r",
                 "s",
                 new NewRestore(
@@ -100,20 +100,20 @@ class FakeSearchTest {
                         false,
                         List.of(),
                         List.of())));
-        assertThat(granted(client.shardStates(List.of("copy-logs")))
+        assertThat(accepted(client.shardStates(List.of("copy-logs")))
                         .getFirst()
                         .copies()
                         .getFirst()
                         .state())
                 .isEqualTo(ShardCopy.State.INITIALIZING);
-        search.copies.set(true);
-        assertThat(granted(client.recoveries(List.of("copy-logs"))).getFirst().source())
+        search.restoresFinish.set(true);
+        assertThat(accepted(client.recoveries(List.of("copy-logs"))).getFirst().source())
                 .contains(new ShardRecovery.Source("r", "s", "logs"));
-        assertThat(granted(client.count("copy-logs"))).isEqualTo(7);
-        granted(client.putSettings("copy-logs", Map.of("index.refresh_interval", Optional.of("-1"))));
+        assertThat(accepted(client.count("copy-logs"))).isEqualTo(7);
+        accepted(client.putSettings("copy-logs", Map.of("index.refresh_interval", Optional.of("-1"))));
         assertThat(search.restored()).isEqualTo(Map.of("copy-logs", Map.of("index.refresh_interval", "-1")));
-        assertThat(granted(client.deleteIndex("copy-logs"))).isEqualTo(Deletion.DELETED);
-        granted(client.deleteSnapshot("r", "s"));
-        assertThat(granted(client.snapshot("r", "s"))).isEmpty();
+        assertThat(accepted(client.deleteIndex("copy-logs"))).isEqualTo(Deletion.DELETED);
+        accepted(client.deleteSnapshot("r", "s"));
+        assertThat(accepted(client.snapshot("r", "s"))).isEmpty();
     }
 }

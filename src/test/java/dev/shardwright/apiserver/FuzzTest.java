@@ -43,8 +43,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Resources that nobody would write, in batches: by {@code create} and by server-side apply. {@code make fuzz RUNS=20000
- * SEED=7} makes more of them.
+ * Creates random, unusual resources in batches, with {@code create} and with server-side apply.
+ * {@code make fuzz RUNS=20000 SEED=7} creates more of them.
  */
 @DisplayName("E1 fuzzing")
 class FuzzTest extends OperatorTest {
@@ -52,13 +52,13 @@ class FuzzTest extends OperatorTest {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
     private static final int BATCH = 200;
 
-    /** A reconcile that waits for something looks again once a second. */
+    /** The period in which reconciles are counted. A reconcile that waits for something requeues once a second. */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
-    private static final int MOST_RECONCILES = 6;
-    private static final int LONGEST = 1000;
+    private static final int MAX_RECONCILES = 6;
+    private static final int MAX_LENGTH = 1000;
 
-    /** The kinds that make others come first. */
+    /** Kinds that create other resources come first. */
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             Kibana.class,
             IndexLifecycle.class,
@@ -92,7 +92,7 @@ class FuzzTest extends OperatorTest {
         search = new FakeSearch();
         log.start();
         Logger.getLogger(FuzzTest.class.getName()).log(Level.WARNING, "probe", new IllegalStateException("probe"));
-        assertThat(log.errors()).as("what the log has").hasSize(1);
+        assertThat(log.errors()).as("errors in the log").hasSize(1);
         log.errors().clear();
     }
 
@@ -104,7 +104,7 @@ class FuzzTest extends OperatorTest {
 
     @Test
     @DisplayName(
-            "E1 after each hundred of any resources a new cluster is reconciled, nothing loops, no exception is logged")
+            "E1 after every 100 random resources a new cluster is reconciled, nothing loops, no exception is logged")
     void nothingThatIsAcceptedHarmsTheOperator() {
         System.out.println("fuzz.seed=" + SEED + " fuzz.runs=" + RUNS);
         SpecGenerator generator = new SpecGenerator(SEED, search.url());
@@ -120,8 +120,9 @@ class FuzzTest extends OperatorTest {
                 create(probe, SMALL);
                 expect(probe + ": the new cluster has no StatefulSets", () -> statefulSet(probe + "-data") != null);
             }
-            clock.set(clock.instant().plusSeconds(60)); // an operator that has just begun waits for clusters to appear
-            expect("batch " + batch + ": some have no conditions", () -> silent().isEmpty());
+            clock.set(clock.instant().plusSeconds(60)); // a new operator first waits for clusters to appear
+            expect("batch " + batch + ": some have no conditions", () -> withoutConditions()
+                    .isEmpty());
             live().forEach(r -> outcomes.merge(r.getKind() + " " + reasons(r), 1, Integer::sum));
             findBusy(batch);
             delete(batch, raw);
@@ -135,7 +136,7 @@ class FuzzTest extends OperatorTest {
         assertThat(log.errors()).as("exceptions in the log with seed %s", SEED).isEmpty();
     }
 
-    /** For Kibanas. */
+    /** Creates the credentials Secret that Kibana resources use. */
     private void login() {
         client.resource("apiVersion: v1\nkind: Secret\nmetadata: {name: login, namespace: " + namespace
                         + "}\nstringData: {username: kb, password: secret, url: '" + search.url() + "'}")
@@ -172,7 +173,10 @@ class FuzzTest extends OperatorTest {
         });
     }
 
-    /** Many reconciles at once are no loop: at each full minute schedules make Snapshots. A loop goes on. */
+    /**
+     * A burst of reconciles is not a loop: schedules create Snapshots every full minute. Reports only resources that
+     * are busy in three periods in a row.
+     */
     private void findBusy(int batch) {
         Set<String> busy = busy();
         if (!busy.isEmpty()) {
@@ -181,7 +185,7 @@ class FuzzTest extends OperatorTest {
         if (!busy.isEmpty()) {
             busy.retainAll(busy());
         }
-        busy.forEach(resource -> problems.add("batch " + batch + ": more than " + MOST_RECONCILES + " reconciles in "
+        busy.forEach(resource -> problems.add("batch " + batch + ": more than " + MAX_RECONCILES + " reconciles in "
                 + QUIET + ", three times" + describe(List.of(resource))));
     }
 
@@ -191,7 +195,7 @@ class FuzzTest extends OperatorTest {
         patiently().until(() -> Instant.now().isAfter(end));
         Set<String> busy = new TreeSet<>();
         operator.reconciles().forEach((resource, count) -> {
-            if (count - before.getOrDefault(resource, 0) > MOST_RECONCILES) {
+            if (count - before.getOrDefault(resource, 0) > MAX_RECONCILES) {
                 busy.add(resource);
             }
         });
@@ -218,7 +222,7 @@ class FuzzTest extends OperatorTest {
         return all;
     }
 
-    private List<String> silent() {
+    private List<String> withoutConditions() {
         return live().stream()
                 .filter(r -> !Serialization.asJson(r).contains("\"conditions\":[{"))
                 .map(FuzzTest::name)
@@ -241,7 +245,7 @@ class FuzzTest extends OperatorTest {
         } catch (ConditionTimeoutException e) {
             List<String> concerned = problem.endsWith("deleted")
                     ? live().stream().map(FuzzTest::name).toList()
-                    : silent();
+                    : withoutConditions();
             problems.add(problem + describe(concerned));
             System.out.println(problems.getLast());
         }
@@ -255,7 +259,7 @@ class FuzzTest extends OperatorTest {
         return resources.stream()
                 .map(r -> "\n  " + r + ": "
                         + (specs.containsKey(r) ? RawResources.text(specs.get(r)) : "made by the operator"))
-                .map(text -> text.substring(0, Math.min(LONGEST, text.length())))
+                .map(text -> text.substring(0, Math.min(MAX_LENGTH, text.length())))
                 .limit(5)
                 .collect(Collectors.joining());
     }

@@ -31,7 +31,7 @@ class HelmChartTest {
     private static final Path SOURCE = Path.of("deploy", "chart");
     private static final YAMLMapper YAML = new YAMLMapper();
 
-    /** Each value of the chart has another text here, which must appear in the objects. */
+    /** Gives each value of the chart a distinct text, which must appear in the rendered objects. */
     private static final String ALL_VALUES = """
             image: {repository: example.org/operator, tag: tag-1, digest: "", pullPolicy: Always}
             imagePullSecrets: [{name: pull-secret}]
@@ -66,7 +66,7 @@ class HelmChartTest {
     @TempDir
     private static Path folder;
 
-    /** As released: without the link to the manifests. */
+    /** The packaged chart, as in a release: without the link to the manifests. */
     private static String chart;
 
     @BeforeAll
@@ -235,7 +235,7 @@ class HelmChartTest {
         return server.helm(version, folder, arguments);
     }
 
-    /** The objects in a text of several, by kind and name. */
+    /** The objects in a multi-document YAML text, by kind and name. */
     private static Map<String, JsonNode> objects(String text) throws IOException {
         try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
             return documents.readAll().stream()

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The life of a Kibana, with a real API server and a cluster outside. The test plays the controller of Deployments. */
+/**
+ * The lifecycle of a Kibana, with a real API server and an external cluster. The test simulates the Deployment
+ * controller.
+ */
 @Controllers({SnapshotRepository.class, Snapshot.class, Kibana.class, ElasticCluster.class})
 class KibanaApiServerTest extends OperatorTest {
     private static final String REPOSITORY =
@@ -40,7 +43,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     @AfterEach
-    void gone() {
+    void closeSearch() {
         stop();
         search.close();
     }
@@ -87,7 +90,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     @Test
-    void deletedAndAppliedAgainItHasTheSameKeys() {
+    void recreatedKibanaHasTheSameKeys() {
         apply("");
         patiently().until(() -> deployment() != null);
         Map<String, String> keys = secret("kb-encryption-keys").getData();
@@ -96,7 +99,7 @@ class KibanaApiServerTest extends OperatorTest {
                 .isEmpty();
 
         search.change(c ->
-                c.add(new FakeIndex(".kibana_8.19.21_001", "saved-objects", 1, Map.of()))); // in the cluster by now
+                c.add(new FakeIndex(".kibana_8.19.21_001", "saved-objects", 1, Map.of()))); // Kibana has saved objects
         client.resource(live()).delete();
         deleteChildren();
         apply("");
@@ -147,7 +150,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(snapshots()).hasSize(1);
     }
 
-    /** K5: in words, and running pods keep what they have. */
+    /** K5: the status explains the problem, and running pods do not change. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -161,7 +164,7 @@ class KibanaApiServerTest extends OperatorTest {
                 "http: {tls: {secretName: none}} | SecretMissing | spec.http.tls.secretName: there is no Secret none",
                 "podTemplate: {spec: text} | InvalidPodTemplate | spec.podTemplate"
             })
-    void badInputIsRefusedInWords(String field, String reason, String message) {
+    void badInputIsRefusedWithAnExplanation(String field, String reason, String message) {
         apply(field);
         becomes("Stalled", "True " + reason);
         assertThat(condition("Stalled").getMessage()).contains(message);
@@ -184,7 +187,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(writes(mark)).isEmpty();
     }
 
-    /** The correction of a setting can take weeks. A Snapshot from before would not have what users saved since then. */
+    /** Correcting a setting can take weeks. An earlier Snapshot would miss the objects saved in that time. */
     @Test
     void takesTheSnapshotOnlyWhenNothingElsePreventsTheUpgrade() {
         repository();
@@ -229,7 +232,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     @Test
-    void withoutItsConfigurationKibanaStillGetsNoEarlierVersion() {
+    void downgradeIsRefusedEvenWithoutTheConfigSecret() {
         apply("");
         patiently().until(() -> deployment() != null);
         startPod("1");
@@ -246,7 +249,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     @Test
-    void clusterThatDoesNotExistIsNamedAndLaterFound() {
+    void missingClusterIsReportedAndLaterFound() {
         client.resource(kibana("clusterRef: {name: es}")).create();
         becomes("Ready", "False WaitingForCluster");
         assertThat(condition("Ready").getMessage()).contains("ElasticCluster es does not exist");
@@ -288,7 +291,7 @@ class KibanaApiServerTest extends OperatorTest {
         });
     }
 
-    /** A repository of the cluster that is ready. */
+    /** Creates a repository for the cluster and waits until it is ready. */
     private void repository() {
         client.resource("apiVersion: shardwright.dev/v1alpha1\nkind: SnapshotRepository\nmetadata: {name: backups,"
                         + " namespace: " + namespace + "}\nspec:\n"
@@ -386,7 +389,7 @@ class KibanaApiServerTest extends OperatorTest {
                 .delete();
     }
 
-    /** What the garbage collector does. */
+    /** Deletes the pods and the owned objects of the Kibana, as the garbage collector does. */
     private void deleteChildren() {
         catchUp(); // An operator that has not seen the deletion of the Kibana creates them again.
         deletePods();

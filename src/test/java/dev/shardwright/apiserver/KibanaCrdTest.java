@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every rule of the Kibana CRD, accepted and refused, by a real API server. */
+/** Tests accepted and refused values for every rule of the Kibana CRD on a real API server. */
 class KibanaCrdTest {
     private static RawResources resources;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where etcd, kube-apiserver, kubectl and promtool are: one folder, made by {@code make kube}. */
+/** Finds the folder with etcd, kube-apiserver, kubectl and promtool. {@code make kube} creates it. */
 final class KubeBinaries {
     /** System property that names the folder; without it, the newest one in the cache is taken. */
     static final String PROPERTY = "shardwright.kube.bin";
@@ -26,7 +26,7 @@ final class KubeBinaries {
                         + ": run make kube, or name their folder by -D" + PROPERTY + "=..."));
     }
 
-    /** A program whose name ends with its version: the newest one that begins like this, for example helm-v3. */
+    /** Returns the newest program whose name has this prefix, for example helm-v3. */
     static Path versioned(String beginning) {
         try (Stream<Path> files = Files.list(folder())) {
             return files.filter(file -> file.getFileName().toString().startsWith(beginning))

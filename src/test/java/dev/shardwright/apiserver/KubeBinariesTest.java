@@ -25,14 +25,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the scripts in {@code dev/} get the programs, with a server in place of the download sites and a script in place of Go. */
+/**
+ * Tests how the scripts in {@code dev/} get the programs. A local server replaces the download sites, and a script
+ * replaces Go.
+ */
 class KubeBinariesTest {
     private HttpServer sites;
     private String address;
     private byte[] program;
     private byte[] archive;
     private boolean damaged;
-    /** Null as long as the site of Kubernetes answers. */
+    /** If set, the server has only this package and returns 404 for all other downloads. */
     private byte[] condaPackage;
 
     @TempDir
@@ -55,15 +58,15 @@ class KubeBinariesTest {
     }
 
     @Test
-    void officialProgramsWhereTheirSiteAnswers() throws Exception {
+    void downloadsOfficialProgramsIfTheirSiteIsAvailable() throws Exception {
         assertThat(build(Map.of("SHARDWRIGHT_SITES", address, "SHARDWRIGHT_CHECKSUMS", "/dev/null")))
                 .isZero();
-        assertThat(says()).containsOnly("official");
+        assertThat(programOutputs()).containsOnly("official");
     }
 
     /** conda-forge's packages hold several programs each; etcd is not among them. */
     @Test
-    void kubernetesFromCondaForgeAndEtcdFromSourceWhereItDoesNot() throws Exception {
+    void usesCondaForgeAndBuildsEtcdIfTheOfficialSitesAreUnavailable() throws Exception {
         Path go = script("path/go", """
                 case $1 in
                   env) echo go1.26.0 ;;
@@ -92,12 +95,12 @@ class KubeBinariesTest {
                         "PATH",
                         go.getParent() + ":" + System.getenv("PATH"))))
                 .isZero();
-        assertThat(says()).containsExactly("built", "packaged", "packaged");
+        assertThat(programOutputs()).containsExactly("built", "packaged", "packaged");
     }
 
-    /** This etcd is not the one whose checksum the repository has. */
+    /** The checksum of this etcd differs from the checksum in the repository. */
     @Test
-    void nothingThatDiffersFromItsChecksum() throws Exception {
+    void rejectsEtcdWithAWrongChecksum() throws Exception {
         assertThat(build(Map.of("SHARDWRIGHT_SITES", address))).isNotZero();
         try (Stream<Path> files = Files.walk(work.resolve("cache"))) {
             assertThat(files.map(file -> file.getFileName().toString())).doesNotContain("etcd");
@@ -105,7 +108,7 @@ class KubeBinariesTest {
     }
 
     @Test
-    void kindAndKubectlForAMachineThatHasOnlyDocker() throws Exception {
+    void downloadsKindAndKubectlOnAMachineThatHasOnlyDocker() throws Exception {
         assertThat(kindTools()).isZero();
 
         assertThat(List.of("kind", "kubectl")).allSatisfy(name -> assertThat(work.resolve("cache/kind/bin/" + name))
@@ -114,7 +117,7 @@ class KubeBinariesTest {
     }
 
     @Test
-    void noKindThatDiffersFromItsChecksum() throws Exception {
+    void rejectsKindWithAWrongChecksum() throws Exception {
         damaged = true;
 
         assertThat(kindTools()).isNotZero();
@@ -123,7 +126,7 @@ class KubeBinariesTest {
         assertThat(work.resolve("cache/kind/bin/kind")).doesNotExist();
     }
 
-    /** With a PATH that lacks kind, kubectl and Go, also if this machine has them. */
+    /** Runs {@code dev/kind/cluster tools} with a PATH without kind, kubectl and Go, even if this machine has them. */
     private int kindTools() throws Exception {
         String path = script("path/docker", "true").getParent().toString();
         run(
@@ -141,20 +144,20 @@ class KubeBinariesTest {
         return run(environment, command.toArray(String[]::new));
     }
 
-    /** What each of the programs prints: all are in the one folder that the tests look for. */
-    private List<String> says() throws Exception {
+    /** Runs each program in the folder that the tests use, and returns the outputs. */
+    private List<String> programOutputs() throws Exception {
         Path folder;
         try (Stream<Path> folders = Files.list(work.resolve("cache"))) {
             folder = folders.filter(f -> f.getFileName().toString().startsWith("kube-v"))
                     .findAny()
                     .orElseThrow();
         }
-        List<String> said = new ArrayList<>();
+        List<String> printed = new ArrayList<>();
         for (String name : KubeBinaries.PROGRAMS) {
             Process process = new ProcessBuilder(folder.resolve(name).toString()).start();
-            said.add(new String(process.getInputStream().readAllBytes(), UTF_8).strip());
+            printed.add(new String(process.getInputStream().readAllBytes(), UTF_8).strip());
         }
-        return said;
+        return printed;
     }
 
     private Path script(String name, String text) throws IOException {

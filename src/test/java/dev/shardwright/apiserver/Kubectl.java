@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a kubectl command ended with.
+ * The result of a kubectl command.
  *
- * @param output what it printed, errors and warnings included
+ * @param output standard output and standard error
  */
 public record Kubectl(int exitCode, String output) {
     static Kubectl run(Path kubectl, Path kubeconfig, String... arguments) {

@@ -88,7 +88,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    void whySaysWhenTheStatusIsMissingOrOld() {
+    void whyReportsAMissingOrOutdatedStatus() {
         create(CLUSTER.formatted("ignored"));
         assertThat(plugin("why", "ignored").output())
                 .contains("has not written a status yet", "kubectl get pods -A")
@@ -186,7 +186,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    void mistakesGetAWayOut() throws IOException {
+    void errorMessagesSayWhatToDo() throws IOException {
         create(CLUSTER.formatted("search"));
         assertThat(plugin("why", "serach"))
                 .satisfies(missing -> assertThat(missing.exitCode()).isEqualTo(1))
@@ -227,7 +227,7 @@ class KubectlPluginTest {
                 .contains("namespace default", "use --context: ", "second");
     }
 
-    /** This kubectl writes down its arguments. Instead of forwarding a port, it keeps what the user has then. */
+    /** A kubectl that records its arguments. Instead of forwarding a port, it copies the plugin's temporary files. */
     private static final String RECORDING_KUBECTL = """
             #!/bin/bash
             cd "$(dirname "$0")"
@@ -411,7 +411,7 @@ class KubectlPluginTest {
         client.resource(yaml).inNamespace(namespace).create();
     }
 
-    /** A cluster with this status, which belongs to its spec. */
+    /** Creates a cluster with this status and a current observedGeneration. */
     private void cluster(String name, String status) {
         HasMetadata cluster = Serialization.unmarshal(
                 CLUSTER.formatted(name) + "status:\n" + ("observedGeneration: 1\n" + status).indent(2),

@@ -14,10 +14,10 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** Listens to the log of the whole process, and remembers exceptions and errors; also those that end a thread. */
+/** Records exceptions and errors in the log of the whole process, and uncaught exceptions of threads. */
 final class LogErrors extends Handler {
-    private static final int LONGEST = 3000;
-    private static final int MOST = 100;
+    private static final int MAX_LENGTH = 3000;
+    private static final int MAX_COUNT = 100;
 
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private Thread.UncaughtExceptionHandler before;
@@ -40,15 +40,15 @@ final class LogErrors extends Handler {
     @Override
     public void publish(LogRecord entry) {
         boolean error = entry.getThrown() != null || entry.getLevel().intValue() >= Level.SEVERE.intValue();
-        if (error && !isUnanswered(entry.getThrown())) {
+        if (error && !isNetworkError(entry.getThrown())) {
             add(entry.getLoggerName() + ": " + entry.getMessage(), entry.getThrown());
         }
     }
 
-    /** A request that the API server of a busy machine did not answer in time tells nothing about a resource. */
-    private static boolean isUnanswered(Throwable error) {
+    /** Timeouts and connection errors can happen on a busy machine. They do not show a problem with a resource. */
+    private static boolean isNetworkError(Throwable error) {
         return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(MOST)
+                .limit(MAX_COUNT)
                 .anyMatch(e ->
                         e instanceof TimeoutException || e instanceof IOException || e instanceof HttpClosedException);
     }
@@ -59,8 +59,8 @@ final class LogErrors extends Handler {
             error.printStackTrace(new PrintWriter(text));
         }
         String all = where + "\n" + text;
-        if (errors.size() < MOST) {
-            errors.add(all.substring(0, Math.min(LONGEST, all.length())));
+        if (errors.size() < MAX_COUNT) {
+            errors.add(all.substring(0, Math.min(MAX_LENGTH, all.length())));
         }
     }
 

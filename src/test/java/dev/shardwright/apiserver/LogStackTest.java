@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manifests of samples/log-stack, with and without the optional parts. Whether they lose lines, the end-to-end tests say. */
+/**
+ * The manifests of samples/log-stack, with and without the optional parts. The end-to-end tests check that no log lines
+ * are lost.
+ */
 class LogStackTest {
     private static final Path SAMPLE = Path.of("samples/log-stack");
     private static final YAMLMapper YAML = new YAMLMapper();

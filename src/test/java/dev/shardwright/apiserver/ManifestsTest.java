@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code kubectl apply -k deploy/manifests} installs the operator, with the rights that it needs and no others. */
 @ResourceLock(ManifestsTest.RIGHTS)
 class ManifestsTest {
-    /** Lock of what the installed operator may do in the whole cluster. */
+    /** Lock for tests that use or change the cluster-wide rights of the installed operator. */
     static final String RIGHTS = "rights of the installed operator";
 
     private static final String NAMESPACE = "shardwright-system";
@@ -158,9 +158,9 @@ class ManifestsTest {
         assertThat(isAllowed(right, "default")).isFalse();
     }
 
-    /** Another way to install it, with more rights: nobody has them who has not asked for them. */
+    /** An optional installation with more rights. The default installation does not have them. */
     @Test
-    void reloadOfSecureSettingsAsksForTheRightsItNeeds() {
+    void onlyTheSecureSettingsReloadVariantGrantsPodExec() {
         Kubectl rendered = server.kubectl("kustomize", "deploy/secure-settings-reload");
         assertThat(rendered.exitCode()).as(rendered.output()).isZero();
         assertThat(rendered.output()).contains("SECURE_SETTINGS_RELOAD", "pods/exec");
@@ -179,14 +179,16 @@ class ManifestsTest {
                 .contains("shardwright-fleet.json: |", "shardwright-cluster.json: |");
     }
 
-    /** They add rights and change nothing of what is installed, so that any of them can be applied and taken away. */
+    /**
+     * These manifests only add rights and do not change the Deployment, so each can be applied and deleted separately.
+     */
     @ParameterizedTest
     @CsvSource({
         "deploy/zones, nodes",
         "deploy/drill-clusters, elasticclusters",
         "deploy/namespaced/drill-clusters, elasticclusters"
     })
-    void furtherRightsStandBesideTheOperator(String folder, String resource) {
+    void additionalRightsAreSeparateManifests(String folder, String resource) {
         assertThat(server.kubectl("kustomize", folder).output())
                 .contains("- " + resource + "\n", "name: shardwright-operator")
                 .doesNotContain("kind: Deployment");

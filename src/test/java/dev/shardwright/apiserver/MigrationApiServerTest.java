@@ -24,8 +24,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Migrations between two clusters outside, with a real API server and an operator that is killed now and then. Restores are
- * not carried out: the target answers nobody once the place is registered there, and the test says how they ended.
+ * Migrations between two external clusters, with a real API server and operator restarts. Restores do not run: the
+ * target rejects all requests after the repository is registered there, and the test writes the status of each Restore.
  */
 @Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, Migration.class})
 class MigrationApiServerTest extends OperatorTest {
@@ -41,7 +41,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @AfterEach
-    void gone() {
+    void closeClusters() {
         stop();
         source.close();
         target.close();
@@ -65,16 +65,16 @@ class MigrationApiServerTest extends OperatorTest {
                     .isEqualTo(live().getMetadata().getUid()));
         }
         assertThat(source.blocked()).isEmpty();
-        staysAsItIs();
+        assertNothingChanges();
     }
 
     @Test
-    void theApplicationGoesOverAndComesBack() {
-        assumeFalse(targetHost.equals("localhost"), "this host has one name alone");
+    void cutoverSwitchesTheServiceAndRollbackRevertsIt() {
+        assumeFalse(targetHost.equals("localhost"), "this host has no name other than localhost");
         migrate("cutover: {move: Wait, service: {name: search}}");
         firstCopy();
         becomes("Unknown", "Waiting");
-        assertThat(leadsTo()).isEqualTo("localhost");
+        assertThat(serviceExternalName()).isEqualTo("localhost");
         assertThat(source.blocked()).isEmpty();
 
         block();
@@ -84,22 +84,22 @@ class MigrationApiServerTest extends OperatorTest {
         source.finishes(true);
         restored("move-delta-2");
         becomes("True", "Switched");
-        assertThat(leadsTo()).isEqualTo(targetHost);
+        assertThat(serviceExternalName()).isEqualTo(targetHost);
         assertThat(live().getStatus().blockedIndices()).containsExactly("logs", "orders");
         assertThat(source.snapshots()).hasSize(3);
-        staysAsItIs();
+        assertNothingChanges();
 
         move("RollBack");
         becomes("False", "RolledBack");
         patiently().until(() -> live().getStatus().phase() == Phase.Ended);
-        assertThat(leadsTo()).isEqualTo("localhost");
+        assertThat(serviceExternalName()).isEqualTo("localhost");
         assertThat(source.blocked()).isEmpty();
         assertThat(live().getStatus().switchedAt()).isNull();
-        staysAsItIs();
+        assertNothingChanges();
     }
 
     @Test
-    void aCopyThatFailsOpensTheSource() {
+    void aFailedCopyUnblocksTheSource() {
         migrate("cutover: {move: Wait}");
         firstCopy();
         becomes("Unknown", "Waiting");
@@ -117,7 +117,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @Test
-    void deletionWhileBlockedLetsTheSourceTakeWrites() {
+    void deletionWhileBlockedUnblocksTheSource() {
         migrate("cutover: {move: Wait}");
         firstCopy();
         becomes("Unknown", "Waiting");
@@ -130,8 +130,8 @@ class MigrationApiServerTest extends OperatorTest {
     @Test
     @DisplayName(
             "E8 a Migration whose Secret is deleted first, by foreground deletion, while the source does not answer,"
-                    + " is kept until a later operator has opened the source")
-    void theSourceIsOpenedWhateverIsDeletedFirst() {
+                    + " is kept until a later operator has unblocked the source")
+    void theSourceIsUnblockedWhateverIsDeletedFirst() {
         load("apiVersion: v1\nkind: Secret\nmetadata: {name: login, namespace: " + namespace
                 + "}\nstringData: {username: u, password: p, url: '" + source.url() + "'}");
         migrate("cutover: {move: Wait}", ", credentialsSecretName: login");
@@ -144,31 +144,30 @@ class MigrationApiServerTest extends OperatorTest {
         client.resource(live())
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
-        says("SourceWritable", "False Unauthorized", "logs, orders", "shardwright.dev/force-delete");
+        awaitCondition("SourceWritable", "False Unauthorized", "logs, orders", "shardwright.dev/force-delete");
         stop();
         startOperator();
         assertThat(source.blocked()).isNotEmpty();
         assertThat(secret("login")).as("kept as long as it is needed").isNotNull();
 
         source.locked.set(false);
-        // What is left is for the garbage collector of Kubernetes, which does not run here.
+        // Only the finalizer of the garbage collector remains, because no garbage collector runs here.
         patiently().until(() -> live().getFinalizers().equals(List.of("foregroundDeletion")));
         assertThat(source.blocked()).isEmpty();
         assertThat(secret("login")).isNull();
     }
 
     @Test
-    @DisplayName(
-            "E8 a user who gives up a source that does not answer learns which indices stay blocked, and the request"
-                    + " that opens them")
-    void aPersonCanGiveUp() {
+    @DisplayName("E8 force-delete while the source does not answer: an event names the blocked indices and the request"
+            + " that unblocks them")
+    void forceDeleteReportsTheBlockedIndices() {
         migrate("cutover: {move: Wait}");
         firstCopy();
         becomes("Unknown", "Waiting");
         block();
         source.locked.set(true);
         client.resource(live()).delete();
-        says("SourceWritable", "False Unauthorized", "shardwright.dev/force-delete");
+        awaitCondition("SourceWritable", "False Unauthorized", "shardwright.dev/force-delete");
         client.resource(live())
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
@@ -182,9 +181,9 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E8 the Service decides whether the source of a deleted Migration is opened, not the phase")
-    void theServiceIsAsked() {
-        assumeFalse(targetHost.equals("localhost"), "this host has one name alone");
+    @DisplayName("E8 the Service, not the phase, decides whether the source of a deleted Migration is unblocked")
+    void theServiceDecidesWhetherTheSourceIsUnblocked() {
+        assumeFalse(targetHost.equals("localhost"), "this host has no name other than localhost");
         migrate("cutover: {move: Wait, service: {name: search}}");
         firstCopy();
         becomes("Unknown", "Waiting");
@@ -199,11 +198,13 @@ class MigrationApiServerTest extends OperatorTest {
         });
         client.resource(live()).delete();
         patiently().until(() -> live() == null);
-        assertThat(source.blocked()).as("the application is back at the source").isEmpty();
+        assertThat(source.blocked())
+                .as("the Service points to the source again")
+                .isEmpty();
     }
 
     @Test
-    @DisplayName("E8 a Migration whose source is a deleted ElasticCluster goes when the volumes are gone, too")
+    @DisplayName("E8 a Migration whose source is a deleted ElasticCluster is deleted after the volumes are deleted")
     void aSourceThatIsGoneWithItsVolumesIsNotWaitedFor() {
         load("""
                 apiVersion: v1
@@ -236,7 +237,7 @@ class MigrationApiServerTest extends OperatorTest {
                     && !live().getFinalizers().isEmpty();
         });
         client.resource(live()).delete();
-        says("SourceWritable", "False ClusterMissing", "logs", "shardwright.dev/force-delete");
+        awaitCondition("SourceWritable", "False ClusterMissing", "logs", "shardwright.dev/force-delete");
         client.persistentVolumeClaims()
                 .inNamespace(namespace)
                 .withName("data-old-0")
@@ -251,25 +252,25 @@ class MigrationApiServerTest extends OperatorTest {
         patiently().until(() -> live() == null);
     }
 
-    /** A Service of somebody else is no reason to give up, and is left as it is. */
+    /** If another Service has the name, the Migration waits and does not change that Service. */
     @Test
-    void theServiceOfSomebodyElseIsWaitedFor() {
-        assumeFalse(targetHost.equals("localhost"), "this host has one name alone");
+    void waitsWhileAForeignServiceHasTheName() {
+        assumeFalse(targetHost.equals("localhost"), "this host has no name other than localhost");
         load("apiVersion: v1\nkind: Service\nmetadata: {name: search, namespace: " + namespace
                 + "}\nspec: {type: ExternalName, externalName: theirs.example.org}");
         migrate("cutover: {move: Wait, service: {name: search}}");
         becomes("Unknown", "ServiceTaken");
-        assertThat(leadsTo()).isEqualTo("theirs.example.org");
+        assertThat(serviceExternalName()).isEqualTo("theirs.example.org");
         assertThat(source.changes()).isEmpty();
         client.services().inNamespace(namespace).withName("search").delete();
         patiently().until(() -> source.snapshots().size() == 1);
         target.locked.set(true); // The Restore would end at once: the target does not have the snapshot.
         source.finishes(true);
         becomes("Unknown", "RestoreRuns");
-        assertThat(leadsTo()).isEqualTo("localhost");
+        assertThat(serviceExternalName()).isEqualTo("localhost");
     }
 
-    // ---- what people and restores do
+    // ---- actions of users and Restores
 
     private void migrate(String cutover) {
         migrate(cutover, "");
@@ -300,20 +301,22 @@ class MigrationApiServerTest extends OperatorTest {
         restored("move-copy");
     }
 
-    /** The cutover begins. What is new is copied once before writes are blocked; the snapshot after that does not end. */
+    /** Starts the cutover. New data is copied once before writes are blocked. The next snapshot stays in progress. */
     private void block() {
         move("Proceed");
         patiently().until(() -> get(Restore.class, "move-delta-1") != null);
-        assertThat(source.blocked()).as("while what is new is copied").isEmpty();
+        assertThat(source.blocked()).as("while new data is copied").isEmpty();
         source.finishes(false);
         restored("move-delta-1");
         patiently().until(() -> source.snapshots().size() == 3);
         assertThat(source.blocked()).isNotEmpty();
         assertThat(live().getStatus().catchUp().expectedBlockSeconds()).isNotNull();
-        says("SourceWritable", "False Blocked", "logs, orders");
+        awaitCondition("SourceWritable", "False Blocked", "logs, orders");
     }
 
-    /** The operator writes the status, too, until the Restore has ended. */
+    /**
+     * Marks the Restore as verified. Retries, because the operator also writes the status until the Restore has ended.
+     */
     private void restored(String name) {
         RestoreStatus verified = Serialization.unmarshal("""
                 finishedAt: "%s"
@@ -341,7 +344,7 @@ class MigrationApiServerTest extends OperatorTest {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cutover\":{\"move\":\"" + move + "\"}}}");
     }
 
-    // ---- what is seen
+    // ---- reads and assertions
 
     private Migration live() {
         return get(Migration.class, "move");
@@ -351,7 +354,7 @@ class MigrationApiServerTest extends OperatorTest {
         return client.resources(kind).inNamespace(namespace).withName(name).get();
     }
 
-    private String leadsTo() {
+    private String serviceExternalName() {
         Service service =
                 client.services().inNamespace(namespace).withName("search").get();
         return service.getSpec().getExternalName();
@@ -365,7 +368,7 @@ class MigrationApiServerTest extends OperatorTest {
                 .isEqualTo(status + " " + reason));
     }
 
-    private void says(String type, String statusAndReason, String... words) {
+    private void awaitCondition(String type, String statusAndReason, String... words) {
         patiently().untilAsserted(() -> assertThat(
                         Conditions.find(live().getStatus().conditions(), type))
                 .get()
@@ -373,8 +376,8 @@ class MigrationApiServerTest extends OperatorTest {
                 .satisfies(c -> assertThat(c.getMessage()).contains(words)));
     }
 
-    /** Neither a new operator nor a pass finds anything to do. */
-    private void staysAsItIs() {
+    /** Asserts that a restart of the operator and a reconcile change nothing. */
+    private void assertNothingChanges() {
         settle();
         int changes = source.changes().size();
         stop();
@@ -382,7 +385,7 @@ class MigrationApiServerTest extends OperatorTest {
         startOperator();
         touch(live(), 1);
         settle();
-        assertThat(operator.passes("Migration")).isPositive();
+        assertThat(operator.finishedReconciles("Migration")).isPositive();
         assertThat(writes(mark))
                 .filteredOn(c -> c.resource().equals("migrations")
                         || c.resource().equals("services")

@@ -34,15 +34,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * O2: {@code kubectl shardwright console} shows the resources of the API server in a browser, with the permissions of the user.
- * {@code make screenshots} writes the images of the documentation.
+ * O2: {@code kubectl shardwright console} shows the resources of the API server in a browser, with the permissions of
+ * the user. {@code make screenshots} writes the images of the documentation.
  */
 class O02ConsoleTest {
     private static final Instant NOW = Instant.parse("2026-03-12T09:41:00Z");
     private static final boolean IS_WRITING = Boolean.getBoolean("console.screenshots");
     private static final Path IMAGES = Path.of("docs/images");
 
-    /** To look at, and not for the documentation. */
+    /** Screenshots for manual review. The documentation does not use them. */
     private static final Path SCREENSHOTS = Path.of("target/screenshots");
 
     private static final ApiServer SERVER = ApiServer.shared();
@@ -92,7 +92,7 @@ class O02ConsoleTest {
     }
 
     @Test
-    void theClustersThatNeedSomebodyComeFirst() throws IOException {
+    void clustersThatNeedAttentionComeFirst() throws IOException {
         browser.open(console("-A"));
         browser.await("recommendations");
 
@@ -109,7 +109,7 @@ class O02ConsoleTest {
                         .asText())
                 .containsSubsequence(
                         "/payments/audit", "/logging/logs", "/shop/search", "/logging/load-test", "/payments/ledger");
-        assertNothingForeign();
+        assertNoErrorsOrExternalRequests();
     }
 
     @Test
@@ -125,7 +125,7 @@ class O02ConsoleTest {
 
         go("elasticclusters/payments/audit", "What to do: check capacity, taints");
         assertThat(browser.text()).contains("21 min ago");
-        assertNothingForeign();
+        assertNoErrorsOrExternalRequests();
     }
 
     @Test
@@ -163,12 +163,12 @@ class O02ConsoleTest {
             go(page, "Conditions");
             browser.await(page.substring(page.lastIndexOf('/') + 1));
         }
-        assertNothingForeign();
+        assertNoErrorsOrExternalRequests();
     }
 
     /** Each line has a kind, its conditions, and the state that the page shows. */
     @Test
-    void onlyWhatIsKnownToBeFineIsFine() throws IOException {
+    void conditionsDetermineTheDisplayedState() throws IOException {
         browser.open(console("-n", "shop"));
         browser.await("recommendations");
         for (String line : """
@@ -207,7 +207,7 @@ class O02ConsoleTest {
     }
 
     @Test
-    void textOfOthersIsNeverMarkup() throws IOException {
+    void textFromResourcesIsNeverRenderedAsHtml() throws IOException {
         String namespace = SERVER.newNamespace();
         String attack = "<img src=x onerror=document.title='taken'><script>document.title='taken'</script>";
         create(SERVER.client()
@@ -235,7 +235,7 @@ class O02ConsoleTest {
                         .asInt())
                 .isZero();
         assertThat(browser.evaluate("document.title").asText()).isEqualTo("es - Shardwright");
-        assertNothingForeign();
+        assertNoErrorsOrExternalRequests();
     }
 
     @Test
@@ -322,14 +322,14 @@ class O02ConsoleTest {
         browser.open(console("-n", "payments"));
         browser.await("ledger");
         end(consoles.getFirst());
-        browser.evaluate("document.dispatchEvent(new Event('visibilitychange'))"); // Does not wait for the next time.
+        browser.evaluate("document.dispatchEvent(new Event('visibilitychange'))"); // Triggers a refresh now.
         browser.await("run kubectl shardwright console again. You see the state of 09:41");
         assertThat(browser.text()).contains("ledger");
     }
 
     @Test
     void everyViewFitsTheScreen() throws IOException {
-        // Other tests have clusters too. For the documentation, this one runs alone.
+        // Other tests have clusters too. For the documentation images, this test runs alone.
         browser.open(IS_WRITING ? console("-A") : console("-n", "shop"));
         try {
             browser.await("recommendations");
@@ -415,7 +415,7 @@ class O02ConsoleTest {
         console.onExit().join();
     }
 
-    /** What a person reads in the row of a resource, by its namespace and name, or in that of a node. */
+    /** The visible text of a row. The name is namespace/name for a resource, or the name of a node. */
     private static String row(String name) {
         return browser.evaluate("[...document.querySelectorAll('tr')].find(row => row.querySelector('a[href$=\"/" + name
                         + "\"]') || row.querySelector('.badge')?.innerText === '" + name + "')?.innerText")
@@ -426,7 +426,7 @@ class O02ConsoleTest {
         browser.evaluate("[...document.querySelectorAll('a')].find(a => a.innerText === '" + link + "').click()");
     }
 
-    private static void assertNothingForeign() {
+    private static void assertNoErrorsOrExternalRequests() {
         assertThat(browser.errors()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
@@ -454,7 +454,7 @@ class O02ConsoleTest {
         }
     }
 
-    /** A pod and its volume, and a volume of a node that was removed. */
+    /** Creates a pod and its volume claim. For search-data-0, also creates the claim of a removed node. */
     private static void createNode(String name, String host, String pool) {
         Map<String, String> labels =
                 Map.of("app.kubernetes.io/managed-by", "shardwright", "shardwright.dev/cluster", "search");

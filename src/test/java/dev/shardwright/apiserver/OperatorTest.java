@@ -47,14 +47,14 @@ import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 import org.junit.platform.engine.support.hierarchical.ExclusiveResource;
 
 /**
- * A test with a running operator in a namespace of its own, and what such tests do and look at. They run at the same time:
- * most of it is waiting.
+ * Base class for tests with a running operator in their own namespace. The tests run concurrently, because they mostly
+ * wait.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(providers = OperatorTest.Alone.class)
 abstract class OperatorTest {
     static final String AGENT = "operator-under-test";
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration QUIET = Duration.ofSeconds(2);
     static final String SMALL = """
             version: 8.19.21
@@ -70,7 +70,7 @@ abstract class OperatorTest {
     RunningOperator operator;
     private final List<RunningOperator> operators = new ArrayList<>();
 
-    /** FuzzTest reads the log of the whole process, so no other test may run beside it. */
+    /** FuzzTest reads the log of the whole process, so no other test may run at the same time. */
     static final class Alone implements ResourceLocksProvider {
         @Override
         public Set<Lock> provideForClass(Class<?> test) {
@@ -84,14 +84,17 @@ abstract class OperatorTest {
         startOperator();
     }
 
-    /** Call it before a server of the test is closed: another test may get its port, and then the requests of this operator. */
+    /**
+     * Call this before you close a server of the test. Otherwise another test can get the port and receive requests of
+     * this operator.
+     */
     @AfterEach
     void stop() {
         operators.forEach(RunningOperator::close);
         operators.clear();
     }
 
-    /** From now on this one counts; one that runs already goes on. */
+    /** Starts an operator and assigns it to {@link #operator}. Operators that already run keep running. */
     void startOperator() {
         operator = new RunningOperator(operatorClient(), namespace, clock, this::runsController);
         operators.add(operator);
@@ -102,7 +105,7 @@ abstract class OperatorTest {
         return only == null || List.of(only.value()).contains(kind);
     }
 
-    /** What the operator works through: with all rights, unless a test says otherwise. */
+    /** The client of the operator. It has all rights, unless a test overrides this method. */
     KubernetesClient operatorClient() {
         return server.client(AGENT + "/" + namespace);
     }
@@ -130,7 +133,7 @@ abstract class OperatorTest {
 
     private <R extends HasMetadata> R retryOnConflict(R object, Function<Resource<R>, R> write) {
         return patiently()
-                .dontCatchUncaughtExceptions() // They can be those of any other test.
+                .dontCatchUncaughtExceptions() // They can come from any other test.
                 .ignoreExceptionsMatching(OperatorTest::isConflict)
                 .until(() -> write.apply(client.resource(client.resource(object).get())), Objects::nonNull);
     }
@@ -153,7 +156,7 @@ abstract class OperatorTest {
                 .get();
     }
 
-    /** A condition that the status has by now. */
+    /** Returns a condition of the cluster. Fails if the status does not have it yet. */
     Condition condition(String cluster, String type) {
         return live(cluster).getStatus().conditions().stream()
                 .filter(c -> c.getType().equals(type))
@@ -161,7 +164,7 @@ abstract class OperatorTest {
                 .orElseThrow();
     }
 
-    /** A volume claim that somebody left. */
+    /** Creates a volume claim without an owner, like one that is kept from a deleted cluster. */
     void keepClaim(String name, Map<String, String> labels) {
         client.resource(new PersistentVolumeClaimBuilder()
                         .withNewMetadata()
@@ -206,7 +209,7 @@ abstract class OperatorTest {
         return statefulSet(statefulSet).getSpec().getReplicas();
     }
 
-    /** All that the operator has made for a cluster. */
+    /** All objects that the operator has created for a cluster. */
     List<HasMetadata> children(String cluster) {
         return childrenWith(Labels.CLUSTER + "=" + cluster);
     }
@@ -279,7 +282,7 @@ abstract class OperatorTest {
                 .hasMessageContaining("exceeded quota"));
     }
 
-    /** What the operators of this test have asked the API server for since then. */
+    /** The requests that the operators of this test have sent to the API server since the mark. */
     List<Call> requests(long mark) {
         return server.auditLog().since(mark, AGENT + "/" + namespace);
     }
@@ -293,13 +296,13 @@ abstract class OperatorTest {
     }
 
     /**
-     * Waits until the operator has seen all there is, and has reconciled what that asks for. How many passes there were does
-     * not tell: one that was under way already has not seen what a test has just done.
+     * Waits until the operator's caches are up to date and it is idle. Counting reconciles is not enough: a reconcile
+     * that had already started has not seen the latest change of the test.
      */
     void catchUp() {
         AtomicReference<Map<String, Integer>> whenIdle = new AtomicReference<>();
         patiently().during(Duration.ofMillis(300)).until(() -> {
-            // Comparing the caches takes a list of each kind, so it is repeated only if the operator has worked.
+            // Comparing the caches needs a list request for each kind. Repeat it only if the operator has worked.
             Map<String, Integer> reconciles = operator.reconciles();
             if (operator.isWorking() || !reconciles.equals(whenIdle.get())) {
                 whenIdle.set(isIdle() ? reconciles : null);
@@ -308,12 +311,15 @@ abstract class OperatorTest {
         });
     }
 
-    /** The same; then it writes nothing for two seconds, in which it looks again at what was not ready. */
+    /**
+     * Waits until the operator is idle and then writes nothing for two seconds. In that time, requeued reconciles run
+     * again.
+     */
     void settle() {
         long[] mark = {0};
         Instant[] quietSince = {null};
         patiently().until(() -> {
-            // Before the look at the audit log: a reconcile that ends in between may have written something.
+            // Check this before reading the audit log: a reconcile that ends in between may have written something.
             boolean isOver =
                     quietSince[0] != null && Instant.now().isAfter(quietSince[0].plus(QUIET)) && !operator.isWorking();
             if (quietSince[0] != null && writes(mark[0]).isEmpty()) {
@@ -326,12 +332,12 @@ abstract class OperatorTest {
     }
 
     private boolean isIdle() {
-        // The first check saves the lists of the second.
-        return !operator.isWorking() && operator.hasSeenEverything(client) && !operator.isWorking();
+        // The first check avoids the list requests of the second check.
+        return !operator.isWorking() && operator.cachesAreCurrent(client) && !operator.isWorking();
     }
 
     static ConditionFactory patiently() {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions();

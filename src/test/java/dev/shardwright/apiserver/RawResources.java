@@ -17,7 +17,7 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends custom resources to the API server as JSON, not through our types: null values and all. */
+/** Sends custom resources to the API server as raw JSON, without our Java types, so that null values are kept. */
 final class RawResources {
     private static final String API = "shardwright.dev/v1alpha1";
     private static final int UNKNOWN = 599;
@@ -41,7 +41,7 @@ final class RawResources {
     RawResources(KubernetesClient client, String namespace) {
         this.http = client.newClient(
                         new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
-                                .withRequestRetryBackoffLimit(0) // a refusal is an answer, also with status 500
+                                .withRequestRetryBackoffLimit(0) // no retries, not even for status 500
                                 .build())
                 .getHttpClient();
         this.server = client.getMasterUrl().toString();
@@ -49,7 +49,7 @@ final class RawResources {
         this.url = server + "apis/" + API + "/namespaces/" + namespace + "/";
     }
 
-    /** What the API server answers. */
+    /** A response of the API server. */
     record Answer(int code, String body) {
         boolean isAccepted() {
             return code < 300;
@@ -73,7 +73,10 @@ final class RawResources {
                 .patch("application/apply-patch+yaml", json(kind, name, spec)));
     }
 
-    /** Deletes all objects of a kind that match the label selector, by one request. The client's own way takes one for each. */
+    /**
+     * Deletes all objects of a kind that match the label selector with one request. The client would send one request
+     * for each object.
+     */
     Answer deleteAll(Class<? extends HasMetadata> kind, String selector) {
         String api = HasMetadata.getApiVersion(kind);
         return send(http.newHttpRequestBuilder()
@@ -109,7 +112,7 @@ final class RawResources {
     private CompletableFuture<Answer> send(HttpRequest.Builder request) {
         return http.sendAsync(request.build(), String.class)
                 .thenApply(response -> new Answer(response.code(), response.body()))
-                // A connection that was closed leaves open whether the server has read the request.
+                // If the connection was closed, it is unknown whether the server has read the request.
                 .exceptionally(error -> new Answer(UNKNOWN, String.valueOf(error.getMessage())));
     }
 
@@ -126,7 +129,7 @@ final class RawResources {
         }
     }
 
-    /** So many objects, one in the other. */
+    /** Returns JSON objects that are nested this many levels deep. */
     static ObjectNode nested(int levels) {
         ObjectNode outer = JSON.createObjectNode();
         for (int i = 1; i < levels; i++) {

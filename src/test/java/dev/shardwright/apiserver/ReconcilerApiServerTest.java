@@ -26,8 +26,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * The reconciler against a real API server. No controller runs there: StatefulSets make no pods, so every cluster stays in
- * its formation, which is enough to see what is written, and above all what is not.
+ * Tests the reconciler with a real API server. No controllers run, so StatefulSets create no pods and no cluster
+ * completes its formation. That is enough to check what the operator writes and does not write.
  */
 @Controllers(ElasticCluster.class)
 class ReconcilerApiServerTest extends OperatorTest {
@@ -45,7 +45,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     @Test
-    void quickstartMakesEveryChildOwnedAndLabelled() throws IOException {
+    void quickstartCreatesEveryChildWithOwnerAndLabels() throws IOException {
         long mark = server.auditLog().mark();
         ElasticCluster cluster =
                 Serialization.unmarshal(Files.readString(Path.of("samples", "quickstart.yaml")), ElasticCluster.class);
@@ -87,17 +87,17 @@ class ReconcilerApiServerTest extends OperatorTest {
             assertThat(status.nodes()).isEqualTo("0/5");
         });
         assertThat(writes(mark))
-                .as("one write an object, and a few of status and events")
+                .as("one write for each object, and a few for status and events")
                 .hasSizeLessThan(25);
     }
 
     /** ECK #8812, #5718, #8975; keycloak #38846: endless writes. */
     @Test
-    void furtherPassesWriteNothingAndReadNothing() {
+    void furtherReconcilesWriteNothingAndReadNothing() {
         create("es", SMALL);
         settle();
         long mark = server.auditLog().mark();
-        int passes = operator.passes();
+        int reconciles = operator.finishedReconciles();
         service("es-http", s -> s.getMetadata().getLabels().put("team", "search"));
         for (int i = 0; i < 5; i++) {
             for (HasMetadata child : children("es")) {
@@ -106,7 +106,7 @@ class ReconcilerApiServerTest extends OperatorTest {
             catchUp();
         }
         settle();
-        assertThat(operator.passes()).isGreaterThanOrEqualTo(passes + 5);
+        assertThat(operator.finishedReconciles()).isGreaterThanOrEqualTo(reconciles + 5);
         assertThat(writes(mark)).isEmpty();
         assertThat(reads(mark)).isEmpty();
         assertThat(liveService("es-http").getMetadata().getLabels()).containsEntry("team", "search");
@@ -130,7 +130,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     @Test
-    void ourOwnFieldsAreBroughtBack() {
+    void fieldsOfTheOperatorAreRestored() {
         create("es", SMALL);
         settle();
         service("es-http", s -> {
@@ -147,9 +147,9 @@ class ReconcilerApiServerTest extends OperatorTest {
         });
     }
 
-    /** Server-side apply cannot take away what another writer put there: a person has to, and is told. */
+    /** Server-side apply cannot remove what another writer added. The status reports it, and a user must remove it. */
     @Test
-    void portThatSomebodyRenumberedIsSaid() {
+    void changedServicePortIsReported() {
         create("es", SMALL);
         settle();
         service("es-http", s -> s.getSpec().getPorts().getFirst().setPort(9999));
@@ -160,7 +160,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     @Test
-    void labelThatTheCachesAreFilteredByIsBroughtBack() {
+    void labelThatFiltersTheCachesIsRestored() {
         create("es", SMALL);
         settle();
         service("es-http", s -> s.getMetadata().getLabels().remove(Labels.MANAGED_BY));
@@ -185,29 +185,30 @@ class ReconcilerApiServerTest extends OperatorTest {
         long mark = server.auditLog().mark();
         startOperator();
         settle();
-        assertThat(operator.passes()).isPositive();
+        assertThat(operator.finishedReconciles()).isPositive();
         assertThat(writes(mark)).isEmpty();
     }
 
     @Test
-    void deletedChildrenAreMadeAnewAndTheOfferIsTheSame() {
+    void deletedChildrenAreRecreatedWithTheSameBootstrapData() {
         create("es", SMALL);
         settle();
-        Map<String, String> offer = configMap("es-bootstrap").orElseThrow().getData();
+        Map<String, String> bootstrapData =
+                configMap("es-bootstrap").orElseThrow().getData();
         update("es", c -> c.replace("replicas: 3", "replicas: 5"));
         client.configMaps().inNamespace(namespace).withName("es-bootstrap").delete();
         client.services().inNamespace(namespace).withName("es-http").delete();
         client.secrets().inNamespace(namespace).withName("es-elastic-user").delete();
         patiently().untilAsserted(() -> {
-            assertThat(configMap("es-bootstrap").map(ConfigMap::getData)).contains(offer);
+            assertThat(configMap("es-bootstrap").map(ConfigMap::getData)).contains(bootstrapData);
             assertThat(liveService("es-http")).isNotNull();
             assertThat(secret("es-elastic-user")).isNotNull();
         });
     }
 
-    /** Somebody else's object of the same name is nobody's business but theirs. */
+    /** The operator does not change an object that has one of its names but that it does not own. */
     @Test
-    void foreignObjectIsLeftAloneAndSaid() {
+    void foreignObjectIsLeftAloneAndReported() {
         Service foreign = client.services()
                 .inNamespace(namespace)
                 .resource(new ServiceBuilder()
@@ -258,7 +259,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     @Test
-    void invalidSpecChangesNothingAndSaysWhatIsWrong() {
+    void invalidSpecChangesNothingAndIsReported() {
         create("es", SMALL);
         settle();
         Map<String, String> before = versions();
@@ -271,9 +272,9 @@ class ReconcilerApiServerTest extends OperatorTest {
         settle();
         assertThat(versions()).isEqualTo(before);
         long mark = server.auditLog().mark();
-        int passes = operator.passes();
+        int reconciles = operator.finishedReconciles();
         settle();
-        assertThat(operator.passes() - passes).as("no hot loop").isLessThan(5);
+        assertThat(operator.finishedReconciles() - reconciles).as("no hot loop").isLessThan(5);
         assertThat(requests(mark)).isEmpty();
         update("es", s -> s);
         patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getStatus())
@@ -298,9 +299,9 @@ class ReconcilerApiServerTest extends OperatorTest {
     void podTemplateWithUnknownFieldsChangesNothing() {
         long mark = server.auditLog().mark();
         podTemplateIsRefused("{spec: {tolerationz: []}}", "InvalidPodTemplate", "tolerationz");
-        // The API server answers 500, which the client by itself repeats ten times while the reconcile waits.
+        // The API server returns 500. By default the client retries that ten times, which blocks the reconcile.
         assertThat(requests(mark).stream().filter(call -> call.code() == 500))
-                .as("requests that fail again and again")
+                .as("requests with status 500")
                 .hasSizeBetween(1, 4);
     }
 
@@ -318,16 +319,16 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     @Test
-    void nodeThatNeverRanIsLetGoAtOnce() {
+    void nodeThatNeverRanIsRemovedAtOnce() {
         create("es", SMALL);
         settle();
         update("es", s -> s.replace("replicas: 2", "replicas: 1"));
         patiently().untilAsserted(() -> assertThat(replicas("es-data")).isEqualTo(1));
     }
 
-    /** A volume that a pod was given may hold shards, and no Elasticsearch has been heard. */
+    /** A bound volume may hold shards, and Elasticsearch has not responded yet. */
     @Test
-    void scaleDownIsHeldBackAndSaid() {
+    void scaleDownIsBlockedAndReported() {
         create("es", SMALL);
         settle();
         claim("es", "data", 1, null, false);
@@ -364,7 +365,7 @@ class ReconcilerApiServerTest extends OperatorTest {
 
     /** #1573, #965: a resource over kept volumes adopts their cluster. */
     @Test
-    void keptVolumesAreAdoptedWithoutAnyOffer() {
+    void keptVolumesAreAdoptedWithoutABootstrapConfigMap() {
         claim("es", "master", 0, UUID, true);
         claim("es", "master", 1, UUID, true);
         claim("es", "data", 0, UUID, false);
@@ -393,7 +394,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     @Test
-    void keptVolumesOfUnknownContentAreInspectedBeforeAnythingIsOffered() {
+    void keptVolumesOfUnknownContentAreInspectedBeforeBootstrap() {
         claim("es", "master", 0, null, true);
         create("es", SMALL);
         patiently().untilAsserted(() -> assertThat(names(children("es"))).contains("StatefulSet es-master"));
@@ -402,9 +403,11 @@ class ReconcilerApiServerTest extends OperatorTest {
         assertThat(configMap("es-bootstrap")).isEmpty();
     }
 
-    /** #400 and the like, for our own record: a missing Secret is named, and the cluster starts when it comes. */
+    /**
+     * #400 and similar issues: the status names a missing Secret, and the cluster starts when the Secret is created.
+     */
     @Test
-    void missingSecretIsNamedAndItsComingIsSeen() {
+    void missingSecretIsReportedAndItsCreationIsDetected() {
         create("es", SMALL + "secureSettings: [{secretName: keys}]\n");
         patiently().untilAsserted(() -> {
             assertThat(condition("es", "Stalled").getReason()).isEqualTo("SecretMissing");
@@ -423,7 +426,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(names(children("es"))).contains("StatefulSet es-data"));
     }
 
-    /** The small spec, changed. */
+    /** Updates the cluster with a changed copy of {@code SMALL}. */
     private void update(String name, UnaryOperator<String> change) {
         update(name, change.apply(SMALL));
     }
@@ -446,7 +449,7 @@ class ReconcilerApiServerTest extends OperatorTest {
                 .toList();
     }
 
-    /** Object to version, of everything that belongs to es. */
+    /** The resource version of each object of the cluster es. */
     private Map<String, String> versions() {
         Map<String, String> versions = new HashMap<>();
         children("es")

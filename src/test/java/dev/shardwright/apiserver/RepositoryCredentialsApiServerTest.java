@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The credentials of a repository on their way from a user's Secret to the keystore of the nodes. */
+/** Tests how the credentials of a repository are copied from a user's Secret to the keystore Secret of the nodes. */
 class RepositoryCredentialsApiServerTest extends BackupTest {
     @Test
     void onlyValidCredentialsReachTheKeystore() {

@@ -11,21 +11,21 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * How many requests the operator may make: a gate on counts, which do not depend on the machine. No controller runs here,
- * so a cluster comes as far as its StatefulSets.
+ * Limits the number of requests that the operator sends. These counts do not depend on the machine. No controllers run
+ * here, so a cluster gets StatefulSets but no pods.
  */
 @DisplayName("D2 requests to the Kubernetes API")
 class RequestBudgetTest extends OperatorTest {
     private static final int CLUSTERS = 10;
 
-    /** 17 objects, one event, one status, and one more status for what is learnt right after. */
-    private static final int WRITES_A_CLUSTER = 20;
+    /** 17 objects, one event, and two status updates. */
+    private static final int WRITES_PER_CLUSTER = 20;
 
-    /** Before an object is made, the API server is asked whether a stranger has its name. */
-    private static final int READS_A_CLUSTER = 19;
+    /** Before the operator creates an object, it checks on the API server whether the name is already in use. */
+    private static final int READS_PER_CLUSTER = 19;
 
     @Test
-    @DisplayName("D2 a new cluster: at most 20 writes, each object once, one event; a look at each name before")
+    @DisplayName("D2 a new cluster: at most 20 writes, each object once, one event; each name is checked first")
     void aNewClusterCostsFewRequests() {
         long mark = server.auditLog().mark();
         List<String> names = createAll();
@@ -33,7 +33,7 @@ class RequestBudgetTest extends OperatorTest {
 
         List<Call> writes = writes(mark);
         assertThat(writes)
-                .as("refused ones")
+                .as("refused writes")
                 .filteredOn(call -> call.code() >= 400)
                 .isEmpty();
         Map<Boolean, List<Call>> byEvent = writes.stream()
@@ -42,7 +42,7 @@ class RequestBudgetTest extends OperatorTest {
         List<Call> reads = reads(mark);
         names.forEach(name -> {
             List<Call> own = of(name, byEvent.get(false));
-            assertThat(own).as("writes for %s", name).hasSizeLessThan(WRITES_A_CLUSTER); // and its event
+            assertThat(own).as("writes for %s", name).hasSizeLessThan(WRITES_PER_CLUSTER); // and its event
             assertThat(own.stream()
                             .filter(call -> call.subresource().isEmpty())
                             .collect(Collectors.groupingBy(
@@ -50,28 +50,28 @@ class RequestBudgetTest extends OperatorTest {
                     .as("writes by object")
                     .hasSize(17)
                     .allSatisfy((object, count) -> assertThat(count).isEqualTo(1));
-            assertThat(of(name, reads)).as("reads for %s", name).hasSizeLessThanOrEqualTo(READS_A_CLUSTER);
+            assertThat(of(name, reads)).as("reads for %s", name).hasSizeLessThanOrEqualTo(READS_PER_CLUSTER);
         });
     }
 
     @Test
-    @DisplayName("D2 nothing to do: 0 writes and 0 reads a pass, whatever is touched")
-    void aPassWithNothingToDoCostsNoRequest() {
+    @DisplayName("D2 nothing to do: 0 writes and 0 reads in a reconcile, whichever object triggers it")
+    void aReconcileWithNothingToDoCostsNoRequest() {
         List<String> names = createAll();
         settle();
         long mark = server.auditLog().mark();
-        int passes = operator.passes();
+        int reconciles = operator.finishedReconciles();
 
         names.forEach(name -> children(name).forEach(child -> touch(child, 1)));
         settle();
 
-        assertThat(operator.passes()).isGreaterThanOrEqualTo(passes + CLUSTERS);
+        assertThat(operator.finishedReconciles()).isGreaterThanOrEqualTo(reconciles + CLUSTERS);
         assertThat(writes(mark)).isEmpty();
         assertThat(reads(mark)).isEmpty();
     }
 
     @Test
-    @DisplayName("D2 operator started anew: 0 writes, and no read but the lists that fill the caches")
+    @DisplayName("D2 operator restart: 0 writes, and the only reads are the lists that fill the caches")
     void aRestartCostsNoWrites() {
         createAll();
         settle();
@@ -81,7 +81,7 @@ class RequestBudgetTest extends OperatorTest {
         startOperator();
         settle();
 
-        assertThat(operator.passes("ElasticCluster")).isGreaterThanOrEqualTo(CLUSTERS);
+        assertThat(operator.finishedReconciles("ElasticCluster")).isGreaterThanOrEqualTo(CLUSTERS);
         assertThat(writes(mark)).isEmpty();
         assertThat(reads(mark)).extracting(Call::verb).containsOnly("list");
     }

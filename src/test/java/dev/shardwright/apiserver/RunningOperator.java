@@ -43,14 +43,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The real reconcilers in a real operator, for one namespace. Its requests bear its name as user agent. */
+/** The real reconcilers in a real operator, for one namespace. */
 final class RunningOperator implements AutoCloseable {
     private static final Set<String> ZONE_KEYS = Set.of("topology.kubernetes.io/zone");
 
-    private final Map<String, Integer> passes = new ConcurrentHashMap<>(); // by kind
+    private final Map<String, Integer> finishedReconciles = new ConcurrentHashMap<>(); // by kind
     private final Map<String, Integer> reconciles = new ConcurrentHashMap<>(); // by kind and name
     private final List<String> brokenInformers = new CopyOnWriteArrayList<>();
-    /** Workflows have virtual threads that the framework does not know. Each of them reads the clock. */
+    /** Workflows run in virtual threads that the framework does not track. Each is recorded when it reads the clock. */
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     private final KubernetesClient client;
@@ -69,7 +69,7 @@ final class RunningOperator implements AutoCloseable {
     private final Operator operator;
 
     /**
-     * With the rights of that client, which is closed with the operator.
+     * Starts the operator with this client. Closing the operator also closes the client.
      *
      * @param kinds whether the controller of a kind runs
      */
@@ -97,7 +97,7 @@ final class RunningOperator implements AutoCloseable {
         operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
                 .withInformerStoppedHandler(this::informerStopped)
-                // A write after the end would count as one of the next operator.
+                // A write after the stop would be counted as a write of the next operator.
                 .withReconciliationTerminationTimeout(Duration.ofSeconds(30))
                 .withMetrics(new Metrics() {
                     @Override
@@ -108,10 +108,13 @@ final class RunningOperator implements AutoCloseable {
 
                     @Override
                     public void finishedReconciliation(HasMetadata resource, Map<String, Object> metadata) {
-                        passes.merge(resource.getKind(), 1, Integer::sum);
+                        finishedReconciles.merge(resource.getKind(), 1, Integer::sum);
                     }
 
-                    /** As the operator does it: the framework never ends a reconcile that an error has ended. */
+                    /**
+                     * Wraps an Error, as the real operator does: the framework never completes a reconcile that throws
+                     * an Error.
+                     */
                     @Override
                     public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
                         try {
@@ -138,14 +141,14 @@ final class RunningOperator implements AutoCloseable {
         }
     }
 
-    /** The framework would end the process: the operator cannot go on without an informer. */
+    /** Records the failure. By default, the framework exits the process when an informer fails. */
     private void informerStopped(SharedIndexInformer<?> informer, Throwable error) {
         if (error != null) {
             brokenInformers.add(informer.getApiTypeClass().getSimpleName() + ": " + error);
         }
     }
 
-    /** Informers that an error has ended. */
+    /** Informers that stopped with an error. */
     List<String> brokenInformers() {
         return brokenInformers;
     }
@@ -155,25 +158,25 @@ final class RunningOperator implements AutoCloseable {
         return Map.copyOf(reconciles);
     }
 
-    /** What Prometheus reads. */
+    /** The metrics in the text format of Prometheus. */
     String metrics() {
         StringBuilder text = new StringBuilder();
         new FleetMetrics(operator, reconciler, clock).write(text::append);
         return text.toString();
     }
 
-    /** How many passes have come to a good end. */
-    int passes() {
-        return passes.values().stream().mapToInt(Integer::intValue).sum();
+    /** The number of reconciles that finished without an error. */
+    int finishedReconciles() {
+        return finishedReconciles.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** How many of them over resources of a kind. */
-    int passes(String kind) {
-        return passes.getOrDefault(kind, 0);
+    /** The number of reconciles of one kind that finished without an error. */
+    int finishedReconciles(String kind) {
+        return finishedReconciles.getOrDefault(kind, 0);
     }
 
-    /** Whether its caches hold what the API server does, as another client sees it. */
-    boolean hasSeenEverything(KubernetesClient other) {
+    /** Whether the caches have the same object versions that another client reads from the API server. */
+    boolean cachesAreCurrent(KubernetesClient other) {
         Map<List<Object>, Set<String>> stored = new HashMap<>();
         return informers().allMatch(i -> stored.computeIfAbsent(
                         Arrays.asList(kind(i), selector(i)),
@@ -187,7 +190,7 @@ final class RunningOperator implements AutoCloseable {
                 .equals(versions(i.list(r -> true))));
     }
 
-    /** Whether a reconcile or a step of a workflow is under way. */
+    /** Whether a reconcile or a workflow step is running. */
     boolean isWorking() {
         threads.removeIf(thread -> !thread.isAlive());
         return isReconciling() || threads.stream().anyMatch(RunningOperator::isInWorkflowStep);
@@ -202,7 +205,7 @@ final class RunningOperator implements AutoCloseable {
         return !methods.isEmpty() && !sleeps;
     }
 
-    /** Whether a reconcile is under way, or is about to begin. */
+    /** Whether a reconcile is running or is about to start. */
     private boolean isReconciling() {
         return controllers().anyMatch(c -> c.getEventSourceManager()
                 .getControllerEventSource()
@@ -214,7 +217,7 @@ final class RunningOperator implements AutoCloseable {
         return operator.getRegisteredControllers().stream().map(c -> (Controller<?>) c);
     }
 
-    /** All but those on events, which are chosen by their fields: no controller writes such ones here. */
+    /** All informers except those for Events, which use field selectors. No controller writes such Events here. */
     private Stream<ManagedInformerEventSource<?, ?, ?>> informers() {
         return controllers()
                 .flatMap(c -> Stream.concat(

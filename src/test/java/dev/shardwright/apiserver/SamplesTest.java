@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every sample is accepted as it is. Whether it runs, the end-to-end tests say. */
+/** The API server accepts every sample unchanged. The end-to-end tests check whether the samples run. */
 class SamplesTest {
     private static final Path SAMPLES = Path.of("samples");
 
@@ -35,7 +35,7 @@ class SamplesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("samples")
-    void beginsWithWhatItShowsAndIsListed(Path sample) throws IOException {
+    void beginsWithACommentAndIsListedInTheReadme(Path sample) throws IOException {
         List<String> lines = Files.readAllLines(sample);
         assertThat(lines.stream().takeWhile(line -> line.startsWith("#"))).hasSizeBetween(2, 4);
         if (lines.contains("kind: ElasticCluster")) {
@@ -44,7 +44,9 @@ class SamplesTest {
         assertThat(Files.readString(SAMPLES.resolve("README.md"))).contains("(" + sample.getFileName() + ")");
     }
 
-    /** Argo CD reports a difference if the API server changes what is in Git. The Applications are tested with Argo CD. */
+    /**
+     * Argo CD reports a difference if the API server changes what is in Git. The Applications are tested with Argo CD.
+     */
     @ParameterizedTest
     @CsvSource({"-f, samples/argocd/search, 3", "-k, samples/dev-stack, 9"})
     void argoCdFindsNoDifferenceInFolders(String option, String folder, int objects) {

@@ -41,12 +41,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A schedule of one hour of each night, with a real API server and a clock that the tests set. Nights count from the first one
- * after the test began.
+ * A schedule that runs once a night, with a real API server and a clock that the tests set. Night 0 is the first
+ * scheduled time after the test starts.
  */
 @Controllers({SnapshotRepository.class, Snapshot.class, Restore.class, SnapshotSchedule.class, ElasticCluster.class})
 class ScheduleApiServerTest extends OperatorTest {
-    /** Hours away, whenever the test runs: no time of the schedule comes between its creation and its first night. */
+    /** At least two hours after the test starts, so the schedule does not run until the test sets the clock. */
     private final LocalDateTime first =
             LocalDateTime.now(ZoneOffset.UTC).plusHours(3).truncatedTo(ChronoUnit.HOURS);
 
@@ -72,13 +72,13 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     @AfterEach
-    void gone() {
+    void closeSearch() {
         stop();
         search.close();
     }
 
     @Test
-    void runIsMadeAtItsTime() {
+    void runStartsAtTheScheduledTime() {
         clock.stop(night(0).minusSeconds(3));
         schedule("");
         becomes("Ready", "True Scheduled");
@@ -86,7 +86,7 @@ class ScheduleApiServerTest extends OperatorTest {
         catchUp();
         assertThat(runs()).isEmpty();
 
-        clock.stop(night(0)); // and nothing happens but this
+        clock.stop(night(0)); // only the clock changes; no event triggers a reconcile
         patiently().until(() -> runs().equals(List.of(run(0))));
         clock.set(night(0));
         becomes("Protected", "True LastRunSucceeded");
@@ -98,7 +98,7 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     @Test
-    void ofTheRunsThatWereMissedTheLatestIsMadeUpFor() {
+    void onlyTheLatestMissedRunIsStarted() {
         schedule("");
         becomes("Ready", "True Scheduled");
         stop();
@@ -115,13 +115,13 @@ class ScheduleApiServerTest extends OperatorTest {
     void retentionDeletesTheOldestAndNeverTheNewestGoodOne() {
         schedule("retention: {maxAge: 24h, minCount: 0, maxCount: 2}");
         for (int night = 0; night < 3; night++) {
-            pass(night);
+            runNight(night);
         }
-        // The first one goes by its age; the newest stays whatever its age.
+        // The first snapshot is deleted because of its age. The newest successful one is kept at any age.
         patiently().until(() -> !runs().contains(run(0)));
         search.fail();
         for (int night = 3; night < 7; night++) {
-            pass(night);
+            runNight(night);
         }
 
         patiently().until(() -> runs().equals(List.of(run(2), run(4), run(5), run(6))));
@@ -132,12 +132,12 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     @Test
-    void suspendedScheduleMakesNoRun() {
+    void suspendedScheduleStartsNoRun() {
         schedule("suspend: true");
         becomes("Ready", "True Suspended");
         assertThat(status().nextRun()).isNull();
         clock.set(night(0).plusSeconds(5));
-        wake();
+        triggerReconcile();
         assertThat(runs()).isEmpty();
 
         edit(s -> s.setSpec(spec("suspend: false")));
@@ -151,20 +151,20 @@ class ScheduleApiServerTest extends OperatorTest {
                 "schedule: '0 25 * * *' | spec.schedule",
                 "timeZone: Mars/Olympus | Mars/Olympus",
             })
-    void scheduleThatIsNotUnderstoodIsSaidAndChangesNothing(String fields, String message) {
+    void invalidScheduleIsReportedAndChangesNothing(String fields, String message) {
         schedule(fields);
         Condition ready = becomes("Ready", "False InvalidSchedule");
         assertThat(ready.getMessage()).contains(message);
         becomes("Protected", "False InvalidSchedule");
         clock.set(night(3));
-        wake();
+        triggerReconcile();
         assertThat(runs()).isEmpty();
     }
 
     @Test
     void snapshotsOutliveTheirSchedule() {
         schedule("");
-        pass(0);
+        runNight(0);
         client.resource(get(SnapshotSchedule.class, "nightly")).delete();
         patiently().until(() -> get(SnapshotSchedule.class, "nightly") == null);
 
@@ -176,13 +176,13 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     @Test
-    void twoOperatorsMakeOneSnapshotForOneTime() {
+    void twoOperatorsCreateOneSnapshotPerScheduledTime() {
         startOperator();
         schedule("");
         becomes("Ready", "True Scheduled");
         long mark = server.auditLog().mark();
-        pass(0);
-        pass(1);
+        runNight(0);
+        runNight(1);
         becomes("Protected", "True LastRunSucceeded");
 
         assertThat(runs()).containsExactly(run(0), run(1));
@@ -193,14 +193,14 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     @Test
-    void passThatFindsNothingToDoWritesNothing() {
+    void reconcileWithNothingToDoWritesNothing() {
         schedule("retention: {maxCount: 3}");
-        pass(0);
+        runNight(0);
         becomes("Protected", "True LastRunSucceeded");
         settle();
         long mark = server.auditLog().mark();
-        wake();
-        wake();
+        triggerReconcile();
+        triggerReconcile();
 
         assertThat(requests(mark)).filteredOn(c -> c.isWrite() || c.isRead()).isEmpty();
     }
@@ -211,7 +211,7 @@ class ScheduleApiServerTest extends OperatorTest {
         becomes("Ready", "True Scheduled");
         apply("Snapshot", run(0), "repositoryRef: {name: other}");
         clock.set(night(0).plusSeconds(5));
-        wake();
+        triggerReconcile();
 
         patiently().until(() -> status().lastMissed() != null);
         assertThat(status().lastMissed().message()).contains("that this schedule did not create");
@@ -219,7 +219,7 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     @Test
-    void refusalOfTheApiServerIsSaid() {
+    void refusalOfTheApiServerIsReported() {
         ResourceQuota none = client.resource(new ResourceQuotaBuilder()
                         .withNewMetadata()
                         .withName("none")
@@ -232,35 +232,35 @@ class ScheduleApiServerTest extends OperatorTest {
                 .create();
         none.setStatus(
                 new ResourceQuotaStatus(Map.of(SNAPSHOTS, new Quantity("0")), Map.of(SNAPSHOTS, new Quantity("0"))));
-        client.resource(none).updateStatus(); // no controller counts here
+        client.resource(none).updateStatus(); // the quota controller does not run here
         awaitQuotaRefuses("apiVersion: shardwright.dev/v1alpha1\nkind: Snapshot\nmetadata: {name: probe}\n"
                 + "spec: {repositoryRef: {name: backups}}");
         schedule("");
         becomes("Ready", "True Scheduled");
         clock.set(night(0).plusSeconds(5));
-        wake();
+        triggerReconcile();
         assertThat(becomes("Ready", "False Rejected").getMessage()).contains("quota");
 
         client.resourceQuotas().inNamespace(namespace).withName("none").delete();
         clock.set(clock.instant().plusSeconds(30)); // The operator repeats a refused request after this time.
         patiently().pollInterval(Duration.ofSeconds(1)).until(() -> {
-            wake();
+            triggerReconcile();
             return runs().equals(List.of(run(0)));
         });
         becomes("Ready", "True Scheduled");
     }
 
     @Test
-    void whatADrillLeftIsDeletedAndNothingElse() {
+    void onlyTheIndicesThatADrillRestoredAreDeleted() {
         schedule("drill: {schedule: 0 " + drill.getHour() + " * * *, indices: [logs], scratchIndices: {}}");
-        pass(0);
+        runNight(0);
         search.change(cluster -> {
             FakeIndex theirs = cluster.add(new FakeIndex("drill-orders", "theirs", 1, Map.of()));
             theirs.source = Optional.of(new ShardRecovery.Source("backups", "somebody-elses", "orders"));
             theirs.remembered = true;
         });
         clock.set(night(0).plus(Duration.ofHours(3)).plusSeconds(5));
-        wake();
+        triggerReconcile();
         String name = drill();
         patiently().until(() -> get(Restore.class, name) != null);
         assertThat(get(Restore.class, name).getSpec().rename().replacement()).isEqualTo("drill-$1");
@@ -271,9 +271,9 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(status().lastProof().name()).isEqualTo(name);
     }
 
-    /** Nothing runs here: the cluster is never formed, and the test says how snapshot and restore went. */
+    /** No pods run here: the cluster never forms, and the test writes the status of the Snapshot and the Restore. */
     @Test
-    void clusterOfADrillLivesAsLongAsTheDrill() {
+    void drillClusterIsDeletedWhenTheDrillEnds() {
         create("es", SMALL);
         apply("SnapshotRepository", "managed", "clusterRef: {name: es}\nfs: {location: /snap}");
         schedule("""
@@ -282,12 +282,12 @@ class ScheduleApiServerTest extends OperatorTest {
                 """.formatted(drill.getHour()));
         patiently().until(() -> status().nextRun() != null);
         clock.set(night(0).plusSeconds(5));
-        wake("managed");
+        triggerReconcile("managed");
         patiently().until(() -> get(Snapshot.class, run(0)) != null);
-        ended(Snapshot.class, run(0), "Completed", "snapshot: taken");
+        markSucceeded(Snapshot.class, run(0), "Completed", "snapshot: taken");
         patiently().until(() -> status().kept() == 1);
         clock.set(night(0).plus(Duration.ofHours(3)).plusSeconds(5));
-        wake("managed");
+        triggerReconcile("managed");
 
         String place = "nightly-drill";
         patiently()
@@ -303,7 +303,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(restore.getSpec().clusterRef().name()).isEqualTo(place);
         assertThat(restore.getSpec().repositoryRef().name()).isEqualTo(place);
 
-        ended(Restore.class, drill(), "Verified", "repository: nightly-drill");
+        markSucceeded(Restore.class, drill(), "Verified", "repository: nightly-drill");
         patiently().until(() -> live(place) == null && get(SnapshotRepository.class, place) == null);
         patiently().until(() -> drill().equals(status().lastProof().name()));
         assertThat(live("es").getMetadata().getDeletionTimestamp()).isNull();
@@ -311,8 +311,8 @@ class ScheduleApiServerTest extends OperatorTest {
                 .isNull();
     }
 
-    /** What a bounded resource says once all has gone well. */
-    private <R extends HasMetadata> void ended(Class<R> kind, String name, String reason, String fields) {
+    /** Writes the status of a Snapshot or Restore that has succeeded. */
+    private <R extends HasMetadata> void markSucceeded(Class<R> kind, String name, String reason, String fields) {
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
         String status = """
                 startedAt: "%1$s"
@@ -337,11 +337,11 @@ class ScheduleApiServerTest extends OperatorTest {
         return "nightly-drill-" + IN_NAMES.format(drill);
     }
 
-    /** Lets a night come, and waits until its snapshot has ended. */
-    private void pass(int night) {
+    /** Sets the clock to the given night and waits until its snapshot has ended. */
+    private void runNight(int night) {
         becomes("Ready", "True Scheduled");
         clock.set(night(night).plusSeconds(5));
-        wake();
+        triggerReconcile();
         patiently().until(() -> {
             Snapshot snapshot = get(Snapshot.class, run(night));
             return snapshot != null
@@ -351,12 +351,12 @@ class ScheduleApiServerTest extends OperatorTest {
         patiently().until(() -> night(night).toString().equals(status().lastScheduled()));
     }
 
-    /** A change that means nothing brings a pass. */
-    private void wake() {
-        wake("backups");
+    /** Triggers a reconcile by changing an annotation of the repository. */
+    private void triggerReconcile() {
+        triggerReconcile("backups");
     }
 
-    private void wake(String repository) {
+    private void triggerReconcile(String repository) {
         touch(get(SnapshotRepository.class, repository), touches++);
         catchUp();
     }

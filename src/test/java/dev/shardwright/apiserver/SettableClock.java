@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A clock that goes as the system's does, and can be set or stopped. */
+/** A clock that runs like the system clock, and can be set or stopped. */
 final class SettableClock implements InstantSource {
     private volatile InstantSource source = InstantSource.system();
 
@@ -13,12 +13,12 @@ final class SettableClock implements InstantSource {
         return source.instant();
     }
 
-    /** From now on it is this time. */
+    /** Sets the time. The clock keeps running from there. */
     void set(Instant time) {
         source = InstantSource.offset(InstantSource.system(), Duration.between(Instant.now(), time));
     }
 
-    /** It stays this time, however long the machine takes. */
+    /** Stops the clock at this time. */
     void stop(Instant time) {
         source = InstantSource.fixed(time);
     }

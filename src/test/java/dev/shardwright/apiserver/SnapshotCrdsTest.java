@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every rule of the CRDs about snapshots, accepted and refused, by a real API server and with the words that a user reads. */
+/**
+ * Tests accepted and refused values for every rule of the snapshot CRDs on a real API server, including the messages.
+ */
 class SnapshotCrdsTest {
     private static final String REPOSITORY = "SnapshotRepository";
     private static final String SNAPSHOT = "Snapshot";
@@ -318,7 +320,7 @@ class SnapshotCrdsTest {
                         fixed));
     }
 
-    /** The resource as it is before the change, with a status once it has begun. */
+    /** Creates the resource as it is before the change. Sets a status if the resource has started. */
     private static Resource<GenericKubernetesResource> existing(Change change) {
         Create before = change.before();
         Resource<GenericKubernetesResource> live =
@@ -388,7 +390,7 @@ class SnapshotCrdsTest {
         }
     }
 
-    /** A change of a spec, before or after it has begun; with the message of its refusal (null: none). */
+    /** A change of a spec before or after the resource has started. The message is null if the change is accepted. */
     record Change(Create before, boolean started, String after, String message) {
         Change(Create before, boolean started, String after) {
             this(before, started, after, null);

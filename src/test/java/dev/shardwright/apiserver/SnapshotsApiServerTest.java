@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Repositories and snapshots of a cluster outside, with a real API server and an operator that is killed now and then. */
+/** Repositories and snapshots of an external cluster, with a real API server and operator restarts. */
 @Controllers({SnapshotRepository.class, Snapshot.class})
 class SnapshotsApiServerTest extends OperatorTest {
     private FakeSearch search;
@@ -27,7 +27,7 @@ class SnapshotsApiServerTest extends OperatorTest {
     }
 
     @AfterEach
-    void gone() {
+    void closeSearch() {
         stop();
         search.close();
     }
@@ -92,13 +92,13 @@ class SnapshotsApiServerTest extends OperatorTest {
         touch(get(Snapshot.class, "first"), 1);
 
         settle();
-        assertThat(operator.passes()).isPositive();
+        assertThat(operator.finishedReconciles()).isPositive();
         assertThat(search.changes()).hasSize(changes);
         assertThat(writes(mark)).isEmpty();
     }
 
     @Test
-    void snapshotUnderWayIsCancelledByItsDeletion() {
+    void runningSnapshotIsCancelledByItsDeletion() {
         search.finishes(false);
         repository("backups", "");
         snapshot("first", "");
@@ -110,7 +110,7 @@ class SnapshotsApiServerTest extends OperatorTest {
     }
 
     @Test
-    void deletedResourcesLeaveWhatTheyAreToldTo() {
+    void deletionFollowsTheDeletionPolicy() {
         repository("backups", "");
         snapshot("kept", "");
         snapshot("dropped", "deletionPolicy: Delete");
@@ -126,7 +126,7 @@ class SnapshotsApiServerTest extends OperatorTest {
         assertThat(search.repositories()).containsKey("backups");
     }
 
-    /** A finalizer never hangs on a cluster that is gone. */
+    /** A finalizer does not wait forever for an unreachable cluster. */
     @Test
     void deletionEndsWhenTheClusterIsGone() {
         search.finishes(false);
@@ -148,7 +148,7 @@ class SnapshotsApiServerTest extends OperatorTest {
     }
 
     @Test
-    void unansweredQuestionsAreSaid() {
+    void unauthorizedRequestsAreReported() {
         search.locked.set(true);
         repository("backups", "");
         becomes(SnapshotRepository.class, "backups", "Ready", "Unknown", "Unauthorized");

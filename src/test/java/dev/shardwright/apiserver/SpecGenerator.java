@@ -18,8 +18,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Makes specs of all kinds: valid ones, changed in a few places by the schema of the CRD. The API server refuses some of them.
- * What it accepts is seldom what a person would write.
+ * Generates specs of all kinds. It changes a few random fields of a valid spec, using the schema of the CRD. The API
+ * server refuses some results, and most of the others are unusual.
  */
 final class SpecGenerator {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -114,7 +114,7 @@ final class SpecGenerator {
     private static final List<String> TIMES =
             List.of("@daily", "* * * * *", "0 0 30 2 *", "*/0 * * * *", "99 * * * *", "      ");
 
-    /** Texts for fields of these names that are likely to be accepted. */
+    /** Values by field name, which the API server is likely to accept. */
     private static final Map<String, List<String>> TEXTS = Map.ofEntries(
             Map.entry("version", List.of("7.17.0", "8.0.0", "8.19.21", "9.99.99")),
             Map.entry("size", SIZES),
@@ -169,7 +169,7 @@ final class SpecGenerator {
         }
     }
 
-    /** Fields of the specs whose numbers may be larger than their types. */
+    /** The integer fields that have no maximum in the schema. Their values can be too large for the Java type. */
     List<String> unboundedIntegers() {
         List<String> found = new ArrayList<>();
         schemas.forEach((kind, schema) -> findUnbounded(kind, schema, found));
@@ -292,7 +292,7 @@ final class SpecGenerator {
         };
     }
 
-    /** Anything at all, as it may stand below fields that keep unknown ones. */
+    /** Any JSON value, for fields with x-kubernetes-preserve-unknown-fields. */
     private JsonNode junk(int levels) {
         return switch (random.nextInt(levels > 0 ? 10 : 6)) {
             case 0 -> JSON.nullNode();
@@ -335,7 +335,7 @@ final class SpecGenerator {
             "xpack.security.enabled",
             "number_of_shards");
 
-    /** Keys of pod templates with values that belong there, and some that do not. */
+    /** A pod template with real keys, and with both valid and invalid values. */
     private JsonNode podTemplate() {
         ObjectNode template = JSON.objectNode();
         template.set("metadata", fragment(List.of("labels", "annotations", "name", "finalizers")));

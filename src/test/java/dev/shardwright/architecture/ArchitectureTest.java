@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
 /** Checks the layers in docs/architecture.md, and that plans, rules and desired objects are pure functions. */
 @AnalyzeClasses(packages = "dev.shardwright", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    /** Workflows have no package for their decisions: these classes are next to them. */
+    /** Workflows have no separate package for their decisions, so these classes are matched by name. */
     private static final String DECISIONS_OF_WORKFLOWS =
             "dev[.]shardwright[.](snapshot|lifecycle)[.].*(Plan|Rule|Report|PreflightCheck)([$].*)?";
 
@@ -39,7 +39,7 @@ class ArchitectureTest {
             .or(nameMatching(DECISIONS_OF_WORKFLOWS));
 
     @ArchTest
-    static final ArchRule pureCodeKnowsNoClient = noClasses()
+    static final ArchRule pureCodeUsesNoClient = noClasses()
             .that(PURE)
             .should()
             .dependOnClassesThat(resideInAnyPackage(
@@ -61,7 +61,7 @@ class ArchitectureTest {
                                             || c.getSimpleName().endsWith("Connection")))));
 
     @ArchTest
-    static final ArchRule pureCodeHasNoClockAndNoChance = noClasses()
+    static final ArchRule pureCodeUsesNoClockAndNoRandomNumbers = noClasses()
             .that(PURE)
             .should()
             .accessTargetWhere(
@@ -80,7 +80,7 @@ class ArchitectureTest {
             .areAssignableTo(InstantSource.class);
 
     @ArchTest
-    static final ArchRule desiredObjectsKnowNoPlan = noClasses()
+    static final ArchRule desiredObjectsDoNotDependOnThePlan = noClasses()
             .that()
             .resideInAPackage("dev.shardwright.cluster.resources..")
             .should()
@@ -190,7 +190,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("co.elastic..", "org.apache.hc..impl..");
 
-    /** Commands start in a moment, because they start no framework. */
+    /** Commands start quickly, because they do not start a framework. */
     @ArchTest
     static final ArchRule commandsNeedNoKubernetes = noClasses()
             .that()
@@ -199,7 +199,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "io.javaoperatorsdk..", "io.quarkus..", "jakarta..", "org.slf4j..");
 
-    /** The package cluster itself has what they may use. */
+    /** They may use only the classes that are directly in the package cluster. */
     @ArchTest
     static final ArchRule snapshotsUseNoInternalsOfClusters = noClasses()
             .that()
@@ -208,7 +208,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("dev.shardwright.cluster.*..");
 
-    /** It uses what creates pods and passwords, and no decision about nodes. */
+    /** Kibana uses the cluster code that creates pods and passwords, but not the code that decides about nodes. */
     @ArchTest
     static final ArchRule kibanaDoesNotDependOnThePlanOfClusters = noClasses()
             .that()
@@ -235,7 +235,7 @@ class ArchitectureTest {
                 && access.getTarget().getName().equals("now");
         boolean date = owner.getName().equals("java.util.Date")
                 && access.getTarget().getName().equals("<init>");
-        boolean chance = target.equals("java.lang.Math.random");
-        return now || date || chance || CLOCKS.contains(target);
+        boolean isRandom = target.equals("java.lang.Math.random");
+        return now || date || isRandom || CLOCKS.contains(target);
     }
 }

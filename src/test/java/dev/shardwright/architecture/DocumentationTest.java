@@ -32,7 +32,7 @@ class DocumentationTest {
     }
 
     @Test
-    void pagesThatMessagesAndManifestsNameExist() throws IOException {
+    void pagesReferencedInMessagesAndManifestsExist() throws IOException {
         List<String> broken = new ArrayList<>();
         for (Path file : files("src/main/java", "deploy", "samples")) {
             for (String link : matches(PAGE_NAME, Files.readString(file))) {

@@ -14,7 +14,10 @@ import javax.script.ScriptException;
 final class ArgoCdScript {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The time never changes, so that results can be compared. Lua has no JSON: encode() writes what a script returns. */
+    /**
+     * The time is fixed, so that results can be compared. Lua has no JSON support, so encode() serializes the result of
+     * a script.
+     */
     private static final String BEFORE = """
             local gsub, concat = string.gsub, table.concat
             local libraries = {string, math, io, coroutine, debug, os, bit32, luajava}

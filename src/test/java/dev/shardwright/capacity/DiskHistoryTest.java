@@ -13,7 +13,7 @@ class DiskHistoryTest {
     private static final Instant START = Instant.parse("2026-05-01T12:00:00Z");
     private static final long LIMIT = 850;
 
-    /** A sample each hour. */
+    /** A history with one sample per hour. */
     private static DiskHistory after(int hours, IntToLongFunction used) {
         DiskHistory history = DiskHistory.NONE;
         for (int hour = 0; hour <= hours; hour++) {
@@ -23,7 +23,7 @@ class DiskHistoryTest {
     }
 
     @Test
-    void dayIsKnownAfterTwoDays() {
+    void forecastNeedsTwoDaysOfSamples() {
         assertThat(after(40, hour -> 100 + hour).fullOn()).isEmpty();
         assertThat(after(40, hour -> 100 + hour).isLongEnough()).isFalse();
         // 24 a day, 702 left: 29 days.
@@ -32,7 +32,7 @@ class DiskHistoryTest {
     }
 
     @Test
-    void indicesThatAreDeletedOnceADayAreNoGrowth() {
+    void dailyIndexDeletionIsNotCountedAsGrowth() {
         for (int hour = 0; hour < 24; hour++) {
             assertThat(after(24 * 3 + hour, h -> 500 + 10 * (h % 24)).fullOn()).isEmpty();
         }

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is true for every plan, with random data. */
+/** Checks properties of every plan, with random input. */
 class EveryPlanTest {
     private static final int PLANS = 2000;
     private static final List<Period> PERIODS = List.of(Period.Day, Period.Week, Period.Month);
@@ -21,7 +21,7 @@ class EveryPlanTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void timeBasedPlanKeepsTheRules(long seed) {
+    void timeBasedPlanFollowsTheRules(long seed) {
         Random random = new Random(seed);
         int planned = 0;
         int extra = 0;
@@ -81,7 +81,7 @@ class EveryPlanTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void searchPlanKeepsTheRules(long seed) {
+    void searchPlanFollowsTheRules(long seed) {
         Random random = new Random(seed);
         int planned = 0;
         for (int i = 0; i < PLANS; i++) {
@@ -122,7 +122,7 @@ class EveryPlanTest {
                 Optional.empty());
     }
 
-    /** Small sizes as often as large ones. */
+    /** Returns small sizes as often as large ones. */
     private static ByteSize size(Random random, long least, int powers) {
         long power = 1;
         for (int i = random.nextInt(powers); i > 0; i--) {

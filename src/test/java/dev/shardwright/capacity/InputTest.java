@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sizes and times as people write them. */
+/** Parsing of the sizes and times that users enter. */
 class InputTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
@@ -56,7 +56,7 @@ class InputTest {
         "1y, Day, 365",
         "1 year, Week, 53"
     })
-    void retentionNeedsIndices(String text, Period period, long indices) {
+    void retentionDeterminesTheNumberOfIndices(String text, Period period, long indices) {
         assertThat(DataRetention.parse(text).indices(period)).isEqualTo(indices);
     }
 

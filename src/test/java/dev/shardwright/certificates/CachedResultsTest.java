@@ -21,14 +21,14 @@ class CachedResultsTest {
 
     @ParameterizedTest(name = "{0} and {1}")
     @CsvSource({"certificatf, key", "certificate, kez", "certificatek, ey", "key, certificate", "certificate, ''"})
-    void changedByteIsCheckedAnew(String first, String second) {
+    void changedTextIsCheckedAgain(String first, String second) {
         check("certificate", "key");
         assertThat(check(first, second)).containsExactly(first, second);
         assertThat(checks).isEqualTo(2);
     }
 
     @Test
-    void onlyTheLastFewAreRemembered() {
+    void onlyRecentlyUsedResultsAreCached() {
         check("always");
         for (int i = 0; i < 1000; i++) {
             check("text " + i);
@@ -36,13 +36,13 @@ class CachedResultsTest {
         }
         assertThat(checks).isEqualTo(1001);
         check("text 999");
-        assertThat(checks).as("one of the last").isEqualTo(1001);
+        assertThat(checks).as("recently used").isEqualTo(1001);
         check("text 900");
-        assertThat(checks).as("forgotten").isEqualTo(1002);
+        assertThat(checks).as("evicted").isEqualTo(1002);
     }
 
     @Test
-    void checkThatFailsIsNoOutcome() {
+    void exceptionIsNotCached() {
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> outcomes.of(
                             () -> {

@@ -49,7 +49,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void saysWhatItStandsForAndSinceWhen() {
+    void certificateHasTheRequestedNamesAndValidity() {
         IssuedCertificate issued = authority.issue(NODES, NOW, Duration.ofDays(90));
         CertificateInfo info = CertificateInfo.parse(issued.certificatePem()).orElseThrow();
         assertThat(info.dnsNames()).isEqualTo(NODES.dnsNames());
@@ -78,7 +78,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void readsItselfAndNothingElse() {
+    void parsesOnlyAnAuthorityWithItsOwnKey() {
         CertificateAuthority other = CertificateAuthority.create("other", NOW, YEAR);
         IssuedCertificate leaf = authority.issue(NODES, NOW, YEAR);
         assertThat(CertificateAuthority.parse(authority.certificatePem(), authority.privateKeyPem()))
@@ -86,7 +86,7 @@ class CertificateAuthorityTest {
         assertThat(CertificateAuthority.parse(authority.certificatePem(), other.privateKeyPem()))
                 .isEmpty();
         assertThat(CertificateAuthority.parse(leaf.certificatePem(), leaf.privateKeyPem()))
-                .as("a leaf is no authority")
+                .as("a leaf certificate is not an authority")
                 .isEmpty();
         String cut = authority.certificatePem().substring(0, 200);
         for (String garbage :
@@ -99,9 +99,9 @@ class CertificateAuthorityTest {
         }
     }
 
-    /** While authorities are replaced, nodes trust two of the same name. */
+    /** While an authority is replaced, nodes trust two authorities with the same name. */
     @Test
-    void twoAuthoritiesOfOneNameAreTrustedBesideEachOther() throws Exception {
+    void twoAuthoritiesWithTheSameNameAreBothTrusted() throws Exception {
         CertificateAuthority successor = CertificateAuthority.create("search, transport=1", NOW, YEAR);
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
@@ -122,7 +122,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void tellsTheSerialAsElasticsearchDoes() {
+    void formatsTheSerialAsElasticsearchDoes() {
         String pem = authority.issue(NODES, NOW, YEAR).certificatePem();
         assertThat(CertificateInfo.parse(pem).orElseThrow().serial())
                 .matches("[1-9a-f][0-9a-f]*")
@@ -137,7 +137,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void refusesNamesThatAreNone() {
+    void rejectsInvalidNames() {
         assertThatThrownBy(() -> new LeafRequest("n", List.of(), List.of("localhost")))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new LeafRequest(" ", List.of(), List.of()))
@@ -150,7 +150,7 @@ class CertificateAuthorityTest {
         return Pem.certificate(pem).orElseThrow();
     }
 
-    @SuppressWarnings("JavaUtilDate") // what PKIXParameters takes
+    @SuppressWarnings("JavaUtilDate") // PKIXParameters needs a Date
     private static Date date(Instant instant) {
         return Date.from(instant);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered is never the answer to another question. */
+/** A cached result is never returned for a different input. */
 class CertificateChecksTest {
     private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
     private static final Duration YEAR = Duration.ofDays(365);
@@ -24,13 +24,13 @@ class CertificateChecksTest {
 
     private static final CertificateChecks CHECKS = new CertificateChecks();
 
-    /** Asked again and again, in one order, of one memory. */
+    /** Runs twice with the same cache, so that the second run gets cached results. */
     @RepeatedTest(2)
-    void everyQuestionKeepsItsOwnAnswer() {
+    void eachInputHasItsOwnCachedResult() {
         assertThat(CHECKS.authority(AUTHORITY.certificatePem(), AUTHORITY.privateKeyPem()))
                 .contains(AUTHORITY);
         assertThat(CHECKS.authority(AUTHORITY.certificatePem(), OTHER.privateKeyPem()))
-                .as("a wrong key stays wrong")
+                .as("a wrong key is always rejected")
                 .isEmpty();
         assertThat(CHECKS.authority(LEAF.certificatePem(), LEAF.privateKeyPem()))
                 .isEmpty();
@@ -60,7 +60,7 @@ class CertificateChecksTest {
     }
 
     @Test
-    void timeIsNeverRemembered() {
+    void timeDependentResultsAreNotCached() {
         Instant late = NOW.plus(Duration.ofDays(300));
         assertThat(leaf(LEAF.privateKeyPem(), NOW)).isEmpty();
         assertThat(leaf(LEAF.privateKeyPem(), late)).contains(Reason.EXPIRES_SOON);
@@ -77,7 +77,7 @@ class CertificateChecksTest {
     }
 
     @RepeatedTest(2)
-    void suppliedCertificateWithAndWithoutItsPartsAreTwoQuestions() {
+    void suppliedCertificateIsCachedPerKeyAndAuthority() {
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.empty()).problem(NOW))
                 .isEmpty();
         assertThat(supplied(Optional.of(LEAF.privateKeyPem()), Optional.of("none"))

@@ -21,7 +21,7 @@ class FileRealmTest {
     private static final RealmUser OPERATOR = new RealmUser("op", HASH, List.of("shardwright_operator", "superuser"));
 
     @Test
-    void sameTextWhateverTheOrder() throws Exception {
+    void filesDoNotDependOnTheInputOrder() throws Exception {
         FileRealm realm = FileRealm.of(List.of(OPERATOR, ELASTIC), List.of(role("b"), role("a")));
         assertThat(realm).isEqualTo(FileRealm.of(List.of(ELASTIC, OPERATOR), List.of(role("a"), role("b"))));
         assertThat(realm.users()).isEqualTo("elastic:" + HASH + "\nop:" + HASH + "\n");
@@ -68,7 +68,7 @@ class FileRealmTest {
     }
 
     @Test
-    void twoOfAName() {
+    void duplicateNamesAreRejected() {
         assertThat(refused(List.of(ELASTIC, ELASTIC))).hasMessageContaining("is defined twice");
         InvalidRealmException role = refused(List.of(), role("a"), role("a"));
         assertThat(role).hasMessageContaining("is also defined elsewhere");
@@ -96,7 +96,7 @@ class FileRealmTest {
                 "a: &x {}\nb: *x",
                 "a:\n  cluster: [all]\n  cluster: [none]"
             })
-    void documentsThatAreNoRoles(String yaml) {
+    void invalidRoleDocumentsAreRejected(String yaml) {
         InvalidRealmException refused = refused(List.of(), new RoleDocument("my-roles", yaml));
         assertThat(refused).hasMessageStartingWith("the roles of my-roles are not valid");
         assertThat(refused.invalidName()).isEqualTo("my-roles");

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LeafCheckTest {
-    /** What it remembers of one case never answers another. */
+    /** Shared by all tests: a cached result of one test must not affect another. */
     private static final CertificateChecks CHECKS = new CertificateChecks();
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
@@ -21,7 +21,7 @@ class LeafCheckTest {
     private static final IssuedCertificate LEAF = AUTHORITY.issue(WANTED, NOW, VALIDITY);
 
     @Test
-    void aGoodOneStays() {
+    void validCertificateIsKept() {
         assertThat(check(LEAF, AUTHORITY, WANTED, NOW)).isEmpty();
         LeafRequest otherSpelling = new LeafRequest("n", List.of("a.example", "b.example"), List.of("0:0:0:0:0:0:0:1"));
         assertThat(check(LEAF, AUTHORITY, otherSpelling, NOW)).isEmpty();
@@ -48,14 +48,14 @@ class LeafCheckTest {
     }
 
     @Test
-    void keyOfAnother() {
+    void keyOfAnotherCertificate() {
         String other = AUTHORITY.issue(WANTED, NOW, VALIDITY).privateKeyPem();
         assertThat(check(new IssuedCertificate(LEAF.certificatePem(), other), AUTHORITY, WANTED, NOW))
                 .contains(Reason.KEY_MISMATCH);
     }
 
     @Test
-    void authorityOfTheSameNameIsAnother() {
+    void otherAuthorityWithTheSameName() {
         CertificateAuthority successor = CertificateAuthority.create("ca", NOW, Duration.ofDays(3650));
         assertThat(check(LEAF, successor, WANTED, NOW)).contains(Reason.OTHER_AUTHORITY);
     }
@@ -79,7 +79,7 @@ class LeafCheckTest {
     }
 
     @Test
-    void oneThatEndsWithItsAuthorityIsNotIssuedOverAndOver() {
+    void certificateThatExpiresWithItsAuthorityIsNotReissued() {
         Instant late = NOW.plus(Duration.ofDays(3650)).minus(Duration.ofMinutes(1));
         IssuedCertificate last = AUTHORITY.issue(WANTED, late, VALIDITY);
         assertThat(check(last, AUTHORITY, WANTED, late)).isEmpty();

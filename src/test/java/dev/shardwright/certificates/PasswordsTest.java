@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PasswordsTest {
     @Test
-    void areLongAndPlain() {
+    void areUniqueAndHave24LettersOrDigits() {
         assertThat(IntStream.range(0, 100).mapToObj(i -> Passwords.generate()).distinct())
                 .hasSize(100)
                 .allMatch(password -> password.matches("[A-Za-z0-9]{24}"));
@@ -36,8 +36,8 @@ class PasswordsTest {
     }
 
     @Test
-    void readsHashesOfOthers() {
-        // A test vector of OpenBSD's bcrypt.
+    void verifiesHashesFromOtherImplementations() {
+        // Test vectors of bcrypt. The first one is for the empty password, which is never accepted.
         String hash = "$2a$10$k1wbIrmNyFAPwPVPSVa/zecw2BCEnBwVS2GbrmgzxFUOqW9dk4TCW";
         assertThat(PasswordHash.matches("", hash)).isFalse();
         assertThat(PasswordHash.matches("a", hash.substring(0, 30))).isFalse();
@@ -50,7 +50,7 @@ class PasswordsTest {
     }
 
     @Test
-    void takesNoPasswordThatItWouldCut() {
+    void rejectsEmptyAndTooLongPasswords() {
         String longest = "x".repeat(72);
         assertThat(PasswordHash.matches(longest, PasswordHash.hash(longest))).isTrue();
         assertThat(PasswordHash.matches(longest + "x", PasswordHash.hash(longest)))

@@ -26,7 +26,7 @@ class SuppliedCertificateTest {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final LeafRequest NAMES = new LeafRequest("n", List.of("a.example"), List.of());
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create("ca", NOW, YEAR);
-    private static final CertificateAuthority STRANGER = CertificateAuthority.create("ca", NOW, YEAR);
+    private static final CertificateAuthority OTHER_AUTHORITY = CertificateAuthority.create("ca", NOW, YEAR);
     private static final IssuedCertificate LEAF = AUTHORITY.issue(NAMES, NOW, Duration.ofDays(90));
     private static final IssuedCertificate OTHER = AUTHORITY.issue(NAMES, NOW, Duration.ofDays(90));
     private static final String CRT = LEAF.certificatePem();
@@ -34,7 +34,7 @@ class SuppliedCertificateTest {
     private static final String CA = AUTHORITY.certificatePem();
     private static KeyPair rsa;
 
-    private record Case(String name, String crt, String key, String ca, Instant now, Defect flaw) {
+    private record Case(String name, String crt, String key, String ca, Instant now, Defect defect) {
         @Override
         public String toString() {
             return name;
@@ -50,24 +50,30 @@ class SuppliedCertificateTest {
                         "\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00112233445566778899AABBCCDDEEFF\n\n");
         Instant end = NOW.plus(Duration.ofDays(90));
         return Stream.of(
-                new Case("as the operator makes them", CRT, KEY, CA, NOW, null),
+                new Case("as the operator issues them", CRT, KEY, CA, NOW, null),
                 new Case("without an authority", CRT, KEY, null, NOW, null),
                 new Case("with the authority in the chain", CRT + CA, KEY, CA, NOW, null),
                 new Case("text around the blocks", "a comment\n" + CRT, "a comment\n" + KEY, CA, NOW, null),
-                new Case("several authorities", CRT, KEY, CA + STRANGER.certificatePem(), NOW, null),
-                new Case("until its end", CRT, KEY, CA, end.minusSeconds(1), null),
+                new Case("several authorities", CRT, KEY, CA + OTHER_AUTHORITY.certificatePem(), NOW, null),
+                new Case("one second before it expires", CRT, KEY, CA, end.minusSeconds(1), null),
                 new Case("no certificate", null, KEY, CA, NOW, Defect.CERTIFICATE_MISSING),
                 new Case("no key", CRT, null, CA, NOW, Defect.KEY_MISSING),
                 new Case("no PEM", "<html>", KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
-                new Case("cut certificate", CRT.substring(0, 200), KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
-                new Case("cut in the chain", CRT + CA.substring(0, 200), KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("truncated certificate", CRT.substring(0, 200), KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
+                new Case("truncated chain", CRT + CA.substring(0, 200), KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
                 new Case("key among the certificates", CRT + KEY, KEY, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
                 new Case("certificate and key mixed up", KEY, CRT, CA, NOW, Defect.CERTIFICATE_UNREADABLE),
                 new Case("chain in the wrong order", CA + CRT, KEY, CA, NOW, Defect.CHAIN_BROKEN),
-                new Case("chain of another", CRT + STRANGER.certificatePem(), KEY, CA, NOW, Defect.CHAIN_BROKEN),
+                new Case(
+                        "chain with another authority",
+                        CRT + OTHER_AUTHORITY.certificatePem(),
+                        KEY,
+                        CA,
+                        NOW,
+                        Defect.CHAIN_BROKEN),
                 new Case("leaf twice", CRT + CRT, KEY, CA, NOW, Defect.CHAIN_BROKEN),
-                new Case("no key in the key", CRT, "<html>", CA, NOW, Defect.KEY_UNREADABLE),
-                new Case("cut key", CRT, KEY.substring(0, 60), CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("key is not PEM", CRT, "<html>", CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("truncated key", CRT, KEY.substring(0, 60), CA, NOW, Defect.KEY_UNREADABLE),
                 new Case("certificate before the key", CRT, CRT + KEY, CA, NOW, Defect.KEY_UNREADABLE),
                 new Case("key with a password", CRT, encryptedPkcs8, CA, NOW, Defect.KEY_UNREADABLE),
                 new Case("key with a password, older form", CRT, encryptedPkcs1, CA, NOW, Defect.KEY_UNREADABLE),
@@ -78,24 +84,24 @@ class SuppliedCertificateTest {
                         CA,
                         NOW,
                         Defect.KEY_UNREADABLE),
-                new Case("key of another", CRT, OTHER.privateKeyPem(), CA, NOW, Defect.KEY_MISMATCH),
+                new Case("key of another certificate", CRT, OTHER.privateKeyPem(), CA, NOW, Defect.KEY_MISMATCH),
                 new Case("key of another kind", CRT, pkcs8(rsa), CA, NOW, Defect.KEY_MISMATCH),
                 new Case("authority unreadable", CRT, KEY, "<html>", NOW, Defect.AUTHORITY_UNREADABLE),
-                new Case("not yet", CRT, KEY, CA, NOW.minus(Duration.ofMinutes(11)), Defect.NOT_YET_VALID),
-                new Case("no more", CRT, KEY, CA, end, Defect.EXPIRED));
+                new Case("not yet valid", CRT, KEY, CA, NOW.minus(Duration.ofMinutes(11)), Defect.NOT_YET_VALID),
+                new Case("expired", CRT, KEY, CA, end, Defect.EXPIRED));
     }
 
     @ParameterizedTest
     @MethodSource("table")
-    void saysWhatIsWrong(Case c) {
+    void reportsTheDefect(Case c) {
         assertThat(SuppliedCertificate.of(
                                 Optional.ofNullable(c.crt()), Optional.ofNullable(c.key()), Optional.ofNullable(c.ca()))
                         .problem(c.now()))
-                .isEqualTo(Optional.ofNullable(c.flaw()));
+                .isEqualTo(Optional.ofNullable(c.defect()));
     }
 
     @Test
-    void takesTheKeyFormsThatElasticsearchTakes() throws Exception {
+    void acceptsTheSameKeyFormatsAsElasticsearch() throws Exception {
 
         KeyPair ec = Keys.generate();
         for (KeyPair keys : List.of(rsa, ec)) {

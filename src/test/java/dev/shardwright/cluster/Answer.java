@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What Elasticsearch says, in full: at first every node of a spec is there, all votes, no shards, big empty disks. */
+/** Builds ElasticsearchFacts. By default, all nodes have joined, all masters vote, and the disks are empty. */
 public final class Answer {
     private static final long DISK = 100L << 30;
 
@@ -48,7 +48,7 @@ public final class Answer {
 
     private Answer() {}
 
-    /** Of a cluster that is as its spec says. */
+    /** The answer of a cluster that matches its spec. */
     public static Answer of(ElasticCluster cluster) {
         Answer answer = new Answer();
         for (NodePool pool : cluster.getSpec().nodePools()) {
@@ -72,7 +72,6 @@ public final class Answer {
         return answer;
     }
 
-    /** The id of a node. */
     public static String id(String node) {
         return "id-" + node;
     }
@@ -83,12 +82,12 @@ public final class Answer {
         return this;
     }
 
-    /** A node that runs another version; null when it does not say. */
+    /** Sets the version of a node. Null means that the version is unknown. */
     public Answer version(String node, String version) {
         return node(node, version, nodes.get(node).roles());
     }
 
-    /** A node that says which pod it runs in. */
+    /** Sets the pod UID that a node reports. */
     public Answer inPod(String node, String podUid) {
         Node old = nodes.get(node);
         nodes.put(node, new Node(node, old.id(), old.version(), old.roles(), Map.of(Member.POD_ATTRIBUTE, podUid)));
@@ -123,7 +122,7 @@ public final class Answer {
         return this;
     }
 
-    /** A node that was asked not to vote, as Elasticsearch lists one that was there. */
+    /** Adds a voting exclusion with the id and the name of the node. */
     public Answer excluded(String node) {
         exclusions.add(new VotingExclusion(id(node), node));
         return this;
@@ -134,7 +133,7 @@ public final class Answer {
         return this;
     }
 
-    /** See {@link Shards}; each index that is new here gets as many replicas as its line has, and no filters. */
+    /** See {@link Shards} for the format. A new index gets the number of replicas in its line, and no filters. */
     public Answer shards(String... lines) {
         shards = Shards.of(lines);
         for (ShardCopy copy : shards) {
@@ -183,7 +182,7 @@ public final class Answer {
         return this;
     }
 
-    /** One setting below cluster.routing.allocation; null takes it away. */
+    /** One setting below cluster.routing.allocation. Null removes it. */
     public Answer setting(String key, String value) {
         if (value == null) {
             settings.remove(key);
@@ -193,7 +192,7 @@ public final class Answer {
         return this;
     }
 
-    /** The operator's filter. */
+    /** Sets the allocation filter with which the operator drains nodes. */
     public Answer draining(String... names) {
         return setting(ClusterSettings.DRAIN_KEY, String.join(",", names));
     }
@@ -233,7 +232,7 @@ public final class Answer {
         return this;
     }
 
-    /** Null: without shards and settings. */
+    /** The age of shards and settings. Null means that they were not read. */
     public Answer detailsAge(Duration old) {
         detailsAge = Optional.ofNullable(old);
         return this;

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** P5: CapacityAtRisk appears when disks fill, goes when they grow, and is not written again for small differences. */
+/** P5: CapacityAtRisk appears when disks fill up and disappears when they grow. Small differences do not change it. */
 class CapacityWatchTest {
     private static final long MIB = 1 << 20;
 
@@ -30,11 +30,11 @@ class CapacityWatchTest {
     private Optional<ElasticClusterStatus> status = Optional.empty();
 
     /**
-     * Three data nodes with four shards of 1 MiB each, on disks of 20 MiB, of which 3 MiB must stay free. A lost node needs
-     * 2 MiB more on each of the others.
+     * Three data nodes with four shards of 1 MiB each, on disks of 20 MiB, of which 3 MiB must stay free. A lost node
+     * needs 2 MiB more on each of the others.
      */
     private Optional<Condition> after(Duration time, double freeMib, Consumer<Answer> more) {
-        Scene scene = Scene.running("master 3 master", "data 3 data").says(answer -> {
+        Scene scene = Scene.running("master 3 master", "data 3 data").answers(answer -> {
             answer.age(time.negated())
                     .detailsAge(time.negated())
                     .shards(
@@ -51,7 +51,7 @@ class CapacityWatchTest {
         });
         ElasticCluster cluster = scene.wanted();
         status.ifPresent(cluster::setStatus);
-        Observation seen = scene.see();
+        Observation seen = scene.observe();
         Instant now = Fixtures.NOW.plus(time);
         Plan plan = Planner.plan(cluster, seen, now);
         Optional<CapacityRisk> risk = watch.of(cluster, seen, plan, now);
@@ -69,7 +69,7 @@ class CapacityWatchTest {
     }
 
     @Test
-    @DisplayName("P5 the loss of a node must fit, and a little more before the condition goes")
+    @DisplayName("P5 the shards of a lost node must fit, with a margin before the condition is removed")
     void lossOfANode() {
         assertThat(after(hours(0), 5)).isEmpty();
         Condition atRisk = after(hours(1), 4).orElseThrow();
@@ -84,7 +84,7 @@ class CapacityWatchTest {
     }
 
     @Test
-    void unknownChangesNothing() {
+    void unknownValuesDoNotChangeTheCondition() {
         assertThat(after(hours(0), 4, answer -> answer.unknownDisk("es-data-1")))
                 .isEmpty();
         Optional<Condition> atRisk = after(hours(1), 4);
@@ -122,7 +122,7 @@ class CapacityWatchTest {
     }
 
     @Test
-    void disksThatAreAboutFullAreReportedOnce() {
+    void almostFullDisksAreReportedOnce() {
         Consumer<Answer> alone = answer -> answer.shards("logs/0: es-data-0");
         assertThat(after(hours(0), 4, alone)).isEmpty();
         Optional<Condition> full = after(hours(1), 3, alone);
@@ -136,7 +136,7 @@ class CapacityWatchTest {
     }
 
     @Test
-    @DisplayName("P5 the day on which disks are full is reported two weeks before, once")
+    @DisplayName("P5 full disks are reported once, two weeks in advance")
     void disksFillUp() {
         // 20 of 60 MiB are used, and 1 MiB more each day: 31 days are left.
         Consumer<Answer> fewShards = answer -> answer.shards("logs/0: es-data-0 es-data-1");
@@ -167,7 +167,7 @@ class CapacityWatchTest {
             assertThat(after(hours(hour), 5, fewShards)).isEqualTo(atRisk);
         }
         assertThat(after(hours(24 * 27), 5, fewShards))
-                .as("they do not fill any more")
+                .as("the disk usage no longer grows")
                 .isEmpty();
     }
 }

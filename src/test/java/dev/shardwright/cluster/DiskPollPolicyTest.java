@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Clusters that scale themselves are read once a minute, all others about once an hour. */
+/** The disks of clusters with autoscaling are read once a minute, all others about once an hour. */
 class DiskPollPolicyTest {
     private static final ResourceID ID = new ResourceID("es", "ns");
 
-    private final DiskPollPolicy pace = new DiskPollPolicy();
+    private final DiskPollPolicy policy = new DiskPollPolicy();
 
     private static ElasticCluster scaling(String more) {
         ElasticCluster cluster = Fixtures.formed(Fixtures.clusterWith(more));
@@ -46,8 +46,8 @@ class DiskPollPolicyTest {
 
     private Optional<Duration> until(ElasticCluster cluster, ElasticsearchFacts facts, int second) {
         Instant now = Fixtures.NOW.plusSeconds(second);
-        var seen = World.settled(cluster).facts(facts).see();
-        return pace.until(
+        var seen = World.settled(cluster).facts(facts).observe();
+        return policy.until(
                 ID,
                 new ReconcileResult(
                         cluster,
@@ -71,7 +71,7 @@ class DiskPollPolicyTest {
         assertThat(until(cluster, notRead, 10)).contains(Duration.ofSeconds(49));
         assertThat(until(cluster, notRead, 59)).contains(Duration.ZERO);
         assertThat(until(cluster, notRead, 80)).as("still not answered").contains(Duration.ZERO);
-        pace.forget(ID);
+        policy.forget(ID);
         assertThat(until(cluster, notRead, 1)).contains(Duration.ZERO);
     }
 
@@ -82,17 +82,17 @@ class DiskPollPolicyTest {
         assertThat(until(other, Answer.of(other).facts(), 0).orElseThrow())
                 .isBetween(Duration.ofMinutes(59), Duration.ofMinutes(80));
         assertThat(until(other, notRead, 10).orElseThrow()).isGreaterThan(Duration.ofMinutes(59));
-        assertThat(until(other, Fixtures.trouble(FailureKind.TIMED_OUT), 20)).isEmpty();
+        assertThat(until(other, Fixtures.failedPoll(FailureKind.TIMED_OUT), 20)).isEmpty();
         assertThat(until(other, ElasticsearchFacts.NONE, 20)).isEmpty();
     }
 
-    /** The health of a busy cluster may arrive in time, and its shards may not. */
+    /** A busy cluster may answer the health request in time, but not the request for its shards. */
     @Test
-    void clusterThatCouldNotAnswerIsNotAskedAgainAtOnce() {
+    void failedReadIsNotRetriedImmediately() {
         ElasticCluster other = Fixtures.formed(Fixtures.cluster());
         ElasticsearchFacts notRead = Answer.of(other).detailsAge(null).facts();
         assertThat(until(other, notRead, 0)).contains(Duration.ZERO);
-        assertThat(until(other, Fixtures.trouble(FailureKind.TIMED_OUT), 10)).isEmpty();
+        assertThat(until(other, Fixtures.failedPoll(FailureKind.TIMED_OUT), 10)).isEmpty();
         assertThat(until(other, notRead, 20)).contains(Duration.ofSeconds(290));
         assertThat(until(other, notRead, 310)).contains(Duration.ZERO);
     }

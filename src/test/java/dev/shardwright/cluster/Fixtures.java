@@ -31,7 +31,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Clusters, and what Elasticsearch says of them. */
+/** ElasticCluster resources and Elasticsearch facts for tests. */
 public final class Fixtures {
     public static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
     public static final String UUID = "q1w2e3r4t5y6u7i8o9p0aA";
@@ -54,7 +54,7 @@ public final class Fixtures {
 
     private Fixtures() {}
 
-    /** What decides about an upgrade, with these indices and enough room. */
+    /** The facts for an upgrade check, with these indices and enough disk space. */
     public static UpgradeFacts upgradeFacts(UpgradeFacts.Index... indices) {
         return new UpgradeFacts(
                 List.of(indices),
@@ -68,7 +68,7 @@ public final class Fixtures {
                 new Deprecations.Reported(List.of()));
     }
 
-    /** A reading at that time. */
+    /** A successful reading at the given time. */
     public static UpgradeReading read(Instant at, UpgradeFacts facts) {
         return new UpgradeReading(at, at, Reply.answer(facts));
     }
@@ -78,7 +78,7 @@ public final class Fixtures {
         return cluster(SPEC);
     }
 
-    /** The cluster es of a spec in YAML, just applied. */
+    /** A new cluster with the name "es" and the given YAML spec. */
     public static ElasticCluster cluster(String spec) {
         ElasticCluster cluster = new ElasticCluster();
         cluster.setMetadata(new ObjectMetaBuilder()
@@ -108,13 +108,13 @@ public final class Fixtures {
                 """ + poolFields.indent(2));
     }
 
-    /** The same cluster with a status that knows its identity. */
+    /** Sets a status with the cluster UUID and a completed bootstrap. */
     public static ElasticCluster formed(ElasticCluster cluster) {
         return withStatus(
                 cluster, UUID, new BootstrapStatus(BootstrapStatus.State.Complete, MASTERS, "2026-04-01T00:00:00Z"));
     }
 
-    /** The same cluster with a status that knows its identity and what its nodes run. */
+    /** Like {@link #formed}, with the version that the nodes run. */
     public static ElasticCluster formedOf(ElasticCluster cluster, String version) {
         cluster.setStatus(new ElasticClusterStatus(
                 1L,
@@ -131,12 +131,11 @@ public final class Fixtures {
         return cluster;
     }
 
-    /** The same cluster with a status that says which masters elect. */
+    /** Sets a status with the initial master nodes and a bootstrap in progress. */
     public static ElasticCluster forming(ElasticCluster cluster) {
         return withStatus(cluster, null, new BootstrapStatus(BootstrapStatus.State.Forming, MASTERS, null));
     }
 
-    /** The same cluster with a status. */
     public static ElasticCluster withStatus(ElasticCluster cluster, String uuid, BootstrapStatus bootstrap) {
         cluster.setStatus(new ElasticClusterStatus(
                 1L,
@@ -153,7 +152,7 @@ public final class Fixtures {
         return cluster;
     }
 
-    /** The same cluster with these sizes in its status, which otherwise stays as it is. */
+    /** Sets the autoscaling sizes in the status, and keeps its other fields. */
     public static ElasticCluster recording(ElasticCluster cluster, List<AutoscalingStatus> sizes) {
         ElasticClusterStatus s = cluster.getStatus();
         cluster.setStatus(new ElasticClusterStatus(
@@ -171,7 +170,7 @@ public final class Fixtures {
         return cluster;
     }
 
-    /** Credentials without a secret in them. */
+    /** Empty credentials. */
     public static Credentials noCredentials() {
         return new Credentials(
                 List.of(),
@@ -186,29 +185,28 @@ public final class Fixtures {
                 List.of());
     }
 
-    /** Green facts of now. */
+    /** Fresh facts of a green cluster. */
     public static ElasticsearchFacts green(List<String> nodes) {
         return facts(known(UUID, nodes, ClusterHealth.Status.GREEN));
     }
 
-    /** Good facts. */
+    /** The facts after a successful poll. */
     public static ElasticsearchFacts facts(Known known) {
         return new ElasticsearchFacts(Optional.of(known), Optional.empty());
     }
 
-    /** A failed poll after earlier good ones. */
-    public static ElasticsearchFacts trouble(FailureKind problem) {
+    /** The facts after a failed poll that followed successful ones. */
+    public static ElasticsearchFacts failedPoll(FailureKind problem) {
         return new ElasticsearchFacts(
                 Optional.of(known(UUID, NODES, ClusterHealth.Status.GREEN)),
                 Optional.of(new PollFailure(problem, "it is so", NOW.minusSeconds(30), NOW)));
     }
 
-    /** Facts of now. */
+    /** Facts that are one second old. */
     public static Known known(String uuid, List<String> nodes, ClusterHealth.Status status) {
         return known(NOW.minusSeconds(1), "es", uuid, true, nodes, status);
     }
 
-    /** Facts in full. */
     public static Known known(
             Instant at,
             String clusterName,
@@ -235,7 +233,7 @@ public final class Fixtures {
         return node.contains("master") ? List.of("master") : List.of("data", "ingest");
     }
 
-    /** All and one more. */
+    /** Returns the list with one more element. */
     public static List<String> and(List<String> all, String more) {
         return Stream.concat(all.stream(), Stream.of(more)).toList();
     }

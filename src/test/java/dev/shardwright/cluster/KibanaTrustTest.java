@@ -29,7 +29,7 @@ class KibanaTrustTest {
     }
 
     @Test
-    void brokenOrPausedKibanaDoesNotStopIt() {
+    void brokenOrPausedKibanaDoesNotBlockTheRotation() {
         assertThat(waitsFor("", "earlier", "False", "False", NOW))
                 .as("not ready")
                 .isFalse();
@@ -40,9 +40,9 @@ class KibanaTrustTest {
                 .isFalse();
     }
 
-    /** A finalizer of somebody else can keep it for ever. */
+    /** A finalizer of another controller can block the deletion forever. */
     @Test
-    void kibanaThatIsBeingDeletedDoesNotStopIt() {
+    void terminatingKibanaDoesNotBlockTheRotation() {
         deleted = ", deletionTimestamp: '2026-12-22T09:00:00Z'";
         assertThat(waitsFor("", "earlier", "True", "False", NOW)).isFalse();
     }

@@ -44,7 +44,7 @@ class LoadBalancerNamesTest {
     }
 
     @Test
-    void othersStayAsTheyAre() {
+    void clusterWithoutALoadBalancerAddressIsUnchanged() {
         ElasticCluster balanced = Fixtures.clusterWith("http: {service: {type: LoadBalancer}}");
         assertThat(LoadBalancerNames.addTo(balanced, Optional.empty())).isSameAs(balanced);
         assertThat(LoadBalancerNames.addTo(balanced, Optional.of(new ServiceBuilder().build())))

@@ -80,7 +80,6 @@ public final class Pods {
         return this;
     }
 
-    /** As made a moment ago. */
     public Pods createdAt(String time) {
         pod.editMetadata().withCreationTimestamp(time).endMetadata();
         return this;
@@ -117,7 +116,7 @@ public final class Pods {
         return runningSince("2026-05-01T11:00:10Z");
     }
 
-    /** Elasticsearch was started then, and runs. */
+    /** Elasticsearch has been running since the given time. */
     public Pods runningSince(String time) {
         status.withPhase("Running")
                 .addToContainerStatuses(new ContainerStatusBuilder()
@@ -135,7 +134,7 @@ public final class Pods {
         return readySince("2026-05-01T11:00:10Z");
     }
 
-    /** Elasticsearch was started then, and is ready. */
+    /** Elasticsearch has been running and ready since the given time. */
     public Pods readySince(String time) {
         status.addToConditions(new PodConditionBuilder()
                 .withType("Ready")
@@ -178,17 +177,17 @@ public final class Pods {
         return this;
     }
 
-    /** A container of the main ones waits. */
-    public Pods waiting(String reason, String message, int restarts, String lastWords) {
-        status.addToContainerStatuses(waitingStatus(Names.CONTAINER, reason, message, restarts, lastWords)
+    /** The Elasticsearch container is in the state Waiting. */
+    public Pods waiting(String reason, String message, int restarts, String terminationMessage) {
+        status.addToContainerStatuses(waitingStatus(Names.CONTAINER, reason, message, restarts, terminationMessage)
                 .build());
         return this;
     }
 
-    /** An init container waits. */
-    public Pods initWaiting(String container, String reason, String message, int restarts, String lastWords) {
-        status.addToInitContainerStatuses(
-                waitingStatus(container, reason, message, restarts, lastWords).build());
+    /** An init container is in the state Waiting. */
+    public Pods initWaiting(String container, String reason, String message, int restarts, String terminationMessage) {
+        status.addToInitContainerStatuses(waitingStatus(container, reason, message, restarts, terminationMessage)
+                .build());
         status.addToContainerStatuses(
                 waitingStatus(Names.CONTAINER, "PodInitializing", null, 0, null).build());
         return this;
@@ -202,7 +201,7 @@ public final class Pods {
         return ended(255, "Unknown", null);
     }
 
-    /** The main container has just ended. */
+    /** The Elasticsearch container has just terminated. */
     public Pods ended(int exitCode, String reason, String message) {
         status.addToContainerStatuses(new ContainerStatusBuilder()
                 .withName(Names.CONTAINER)
@@ -218,7 +217,7 @@ public final class Pods {
         return this;
     }
 
-    /** The main container may use that much memory. */
+    /** Sets the memory limit of the Elasticsearch container. */
     public Pods limitedTo(String memory) {
         pod.editSpec()
                 .editFirstContainer()
@@ -230,7 +229,7 @@ public final class Pods {
         return this;
     }
 
-    /** The main container ends again and again. */
+    /** The Elasticsearch container is in CrashLoopBackOff. */
     public Pods crashing(int exitCode, String reason, String message) {
         status.addToContainerStatuses(waitingStatus(Names.CONTAINER, "CrashLoopBackOff", "back-off 5m0s", 6, message)
                 .editLastState()
@@ -243,7 +242,7 @@ public final class Pods {
         return this;
     }
 
-    /** What the prepare container left as its last words. */
+    /** The prepare container has terminated with this exit code and termination message. */
     public Pods prepared(int exitCode, String message) {
         status.addToInitContainerStatuses(new ContainerStatusBuilder()
                 .withName(Names.PREPARE_CONTAINER)
@@ -258,7 +257,7 @@ public final class Pods {
         return this;
     }
 
-    /** The report of a prepare container that did its work. */
+    /** The prepare container has succeeded and written this report. */
     public Pods reports(String data, String offer) {
         return prepared(0, "{\"data\":\"" + data + "\",\"offer\":\"" + offer + "\"}\n");
     }
@@ -273,19 +272,19 @@ public final class Pods {
     }
 
     private static ContainerStatusBuilder waitingStatus(
-            String container, String reason, String message, int restarts, String lastWords) {
+            String container, String reason, String message, int restarts, String terminationMessage) {
         ContainerStatusBuilder waiting = new ContainerStatusBuilder()
                 .withName(container)
                 .withRestartCount(restarts)
                 .withNewState()
                 .withNewWaiting(message, reason)
                 .endState();
-        return lastWords == null
+        return terminationMessage == null
                 ? waiting
                 : waiting.withNewLastState()
                         .withNewTerminated()
                         .withExitCode(1)
-                        .withMessage(lastWords)
+                        .withMessage(terminationMessage)
                         .endTerminated()
                         .endLastState();
     }

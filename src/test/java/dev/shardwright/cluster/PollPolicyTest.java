@@ -14,10 +14,10 @@ class PollPolicyTest {
     void clusterThatWaitsForItsUserIsNotPolledEverySecond() {
         Scene scene = Scene.running("master 3 master", "data 3 data").changed();
         assertThat(new PollPolicy().of(ID, scene.plan())).isEqualTo(PollMode.CHANGING);
-        assertThat(new PollPolicy().of(ID, scene.planKnowing("a Secret is missing")))
+        assertThat(new PollPolicy().of(ID, scene.planWithProblem("a Secret is missing")))
                 .isEqualTo(PollMode.STEADY);
         scene.pod("es-data-1", Pods::running);
-        assertThat(new PollPolicy().of(ID, scene.planKnowing("a Secret is missing")))
+        assertThat(new PollPolicy().of(ID, scene.planWithProblem("a Secret is missing")))
                 .isEqualTo(PollMode.ACTIVE);
     }
 }

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When the next pass comes without an event. */
+/** When the next reconcile runs if there is no event. */
 class RequeuePolicyTest {
-    /** A size is recorded by one pass and followed by the next, which nothing else would bring. */
-    @ParameterizedTest(name = "{0} nodes of {1} decided, 2 of 1Gi recorded: another pass soon: {2}")
+    /** One reconcile records a size, and the next one applies it. No event triggers the second one. */
+    @ParameterizedTest(name = "{0} nodes of {1} decided, 2 of 1Gi recorded: requeue soon: {2}")
     @CsvSource({"2,1Gi,false", "3,1Gi,true", "1,1Gi,true", "2,2Gi,true"})
-    void decidedSizeIsFollowedAtOnce(int replicas, String storage, boolean soon) {
+    void newSizeRequeuesImmediately(int replicas, String storage, boolean soon) {
         ElasticCluster cluster = Fixtures.recording(Fixtures.formed(Fixtures.cluster()), List.of(entry(2, "1Gi")));
-        var seen = World.settled(cluster).see();
+        var seen = World.settled(cluster).observe();
         ReconcileResult report = new ReconcileResult(
                 cluster,
                 seen,
@@ -40,19 +40,19 @@ class RequeuePolicyTest {
                 .matches(after -> after.isPresent() == soon);
     }
 
-    /** That a node is a member may be told by facts that are newer and say nothing new: no event comes with those. */
+    /** A newer poll with the same content can confirm that a node is a member. Such a poll causes no event. */
     @Test
-    void joiningNodeIsLookedAtAgain() {
-        Scene scene = Scene.running("all 3 master,data").says(a -> a.without("es-all-1"));
+    void joiningNodeRequeues() {
+        Scene scene = Scene.running("all 3 master,data").answers(a -> a.without("es-all-1"));
         assertThat(scene.node("es-all-1").state()).isEqualTo(State.Joining);
         assertThat(after(scene)).contains(Duration.ofSeconds(10));
         assertThat(after(Scene.running("all 3 master,data"))).isEmpty();
     }
 
-    /** What no event tells: that a pod has waited too long for a place, and that it has had its chance. */
-    @ParameterizedTest(name = "unscheduled for {0} s: another pass after {1}")
+    /** No event reports that a pod has been unschedulable for too long. */
+    @ParameterizedTest(name = "unscheduled for {0} s: requeue after {1}")
     @CsvSource({"0,31", "10,21", "29,2", "30,1", "31,90", "119,2", "120,1", "121,", "100000,"})
-    void unscheduledPodIsLookedAtWhenItsTimeIsUp(int age, Integer pause) {
+    void unschedulablePodRequeuesAtItsDeadlines(int age, Integer pause) {
         String made = Fixtures.NOW.minusSeconds(age).toString();
         Scene scene = Scene.running("all 3 master,data")
                 .pod("es-all-1", pod -> pod.createdAt(made).unschedulable("no room"));
@@ -60,10 +60,10 @@ class RequeuePolicyTest {
         assertThat(after(scene)).isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
     }
 
-    /** A refusal becomes a failure by lasting; without one, only an event brings news of a pod. */
-    @ParameterizedTest(name = "refused for {0} s: {1}, another pass after {2}")
+    /** A refused pod counts as failed after some time. Without a refusal, the operator waits for an event. */
+    @ParameterizedTest(name = "refused for {0} s: {1}, requeue after {2}")
     @CsvSource({",Absent,", "0,Absent,6", "4,Absent,2", "5,Absent,1", "6,Failing,"})
-    void refusedPodIsLookedAtWhenTheRefusalCounts(Integer age, State state, Integer pause) {
+    void refusedPodRequeuesUntilItCountsAsFailed(Integer age, State state, Integer pause) {
         Scene scene = Scene.running("all 3 master,data").away("es-all-1");
         Optional.ofNullable(age)
                 .ifPresent(seconds ->
@@ -72,16 +72,16 @@ class RequeuePolicyTest {
         assertThat(after(scene)).isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
     }
 
-    /** Kept volumes that elect nobody call for a person after five minutes. */
-    @ParameterizedTest(name = "applied {0} s ago: another pass after {1}")
+    /** If retained volumes do not lead to an elected master, the operator reports a problem after five minutes. */
+    @ParameterizedTest(name = "applied {0} s ago: requeue after {1}")
     @CsvSource({"0,301", "299,2", "300,1", "301,", "100000,"})
-    void volumesThatAreLookedIntoAreLookedAtAgain(int age, Integer pause) {
+    void volumeInspectionRequeuesAtItsDeadline(int age, Integer pause) {
         ElasticCluster cluster = Fixtures.cluster();
         cluster.getMetadata()
                 .setCreationTimestamp(Fixtures.NOW.minusSeconds(age).toString());
         World world = new World(cluster).statefulSets();
         Fixtures.MASTERS.forEach(m -> world.claim("master", m.charAt(m.length() - 1) - '0', Optional.empty()));
-        var seen = world.see();
+        var seen = world.observe();
         var plan = Planner.plan(cluster, seen, Fixtures.NOW);
         assertThat(plan.bootstrap().reason()).isEqualTo(ConditionReason.InspectingVolumes);
         ReconcileResult report = new ReconcileResult(
@@ -98,20 +98,20 @@ class RequeuePolicyTest {
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
     }
 
-    /** A certificate that is not valid yet becomes so, and no event tells that. */
+    /** No event reports that a certificate has become valid. */
     @Test
-    void problemIsLookedAtEveryMinute() {
+    void problemRequeuesEveryMinute() {
         Scene scene = Scene.running("all 3 master,data");
-        assertThat(after(scene, scene.planKnowing("the certificate is not valid yet")))
+        assertThat(after(scene, scene.planWithProblem("the certificate is not valid yet")))
                 .contains(Duration.ofSeconds(60));
-        assertThat(after(scene, scene.changed().planKnowing("a Secret is missing")))
-                .as("nodes must change, and cannot until then")
+        assertThat(after(scene, scene.changed().planWithProblem("a Secret is missing")))
+                .as("the problem blocks a change of nodes")
                 .contains(Duration.ofSeconds(60));
     }
 
-    /** The offer of a bootstrap goes once the identity is recorded: after a crash in between, no event comes with that. */
+    /** The bootstrap offer is removed after the UUID is recorded. After a crash in between, no event triggers this. */
     @Test
-    void formationIsRecordedToItsEnd() {
+    void requeuesUntilTheBootstrapIsRecorded() {
         Scene scene = Scene.running("all 3 master,data")
                 .unlabelled("es-all-0")
                 .unlabelled("es-all-1")
@@ -127,7 +127,7 @@ class RequeuePolicyTest {
     private static Optional<Duration> after(Scene scene, Plan plan) {
         ReconcileResult report = new ReconcileResult(
                 scene.wanted(),
-                scene.see(),
+                scene.observe(),
                 plan,
                 List.of(),
                 Fixtures.noCredentials(),

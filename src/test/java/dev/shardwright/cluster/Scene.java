@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * A formed cluster that runs one spec and is asked for another. Pools are written "name replicas role,role". Unless told
- * otherwise all pods are ready, all claims labelled, the StatefulSets have the wanted template and the running size, and
- * Elasticsearch lists every node.
+ * A formed cluster with a running spec and a desired spec. The format of a pool is "name replicas role,role". By
+ * default, all pods are ready, all claims are labelled, the StatefulSets have the desired template and the running
+ * size, and Elasticsearch lists every node.
  */
 public final class Scene {
     private final String runningPools;
@@ -40,7 +40,7 @@ public final class Scene {
     private String runningVersion = "8.19.21";
     private String wantedVersion = "8.19.21";
     private boolean formed = true;
-    private final List<Consumer<Answer>> told = new ArrayList<>();
+    private final List<Consumer<Answer>> answerChanges = new ArrayList<>();
     private Optional<ElasticsearchFacts> facts = Optional.empty();
     private Optional<ElasticsearchFacts.PollFailure> failure = Optional.empty();
     private final Map<String, UnaryOperator<Pods>> pods = new HashMap<>();
@@ -61,7 +61,7 @@ public final class Scene {
         wantedPools = pools;
     }
 
-    /** A cluster that runs these pools, and is to. */
+    /** A cluster whose running spec and desired spec have these pools. */
     public static Scene running(String... pools) {
         return new Scene(yaml(pools));
     }
@@ -87,69 +87,69 @@ public final class Scene {
         return this;
     }
 
-    /** Further fields of the spec, of old. */
+    /** Adds fields to the running spec and to the desired spec. */
     public Scene with(String fields) {
         runningMore += fields + "\n";
         wantedMore += fields + "\n";
         return this;
     }
 
-    /** Further fields of the spec, new. */
+    /** Adds fields to the desired spec only. */
     public Scene wantsWith(String fields) {
         wantedMore += fields + "\n";
         return this;
     }
 
-    /** A change that every node has to be made anew for. */
+    /** Changes the desired spec so that every node needs a restart. */
     public Scene changed() {
         return wantsWith("config: {indices.query.bool.max_clause_count: 2000}");
     }
 
-    /** Before Elasticsearch was known: the status has no identity, the claims no label, the offer stands. */
+    /** The cluster has not formed yet: the status has no UUID, the claims have no UUID label, and the offer exists. */
     public Scene forming() {
         formed = false;
         return facts(ElasticsearchFacts.NONE);
     }
 
-    public Scene says(Consumer<Answer> change) {
-        told.add(change);
+    public Scene answers(Consumer<Answer> change) {
+        answerChanges.add(change);
         return this;
     }
 
-    /** Other facts than an answer in full. */
+    /** Uses these facts instead of those from the {@link Answer}. */
     public Scene facts(ElasticsearchFacts now) {
         facts = Optional.of(now);
         return this;
     }
 
-    /** The last poll failed; what was known stands there. */
+    /** The last poll failed. The facts of the poll before it remain. */
     public Scene failing(FailureKind problem) {
         failure = Optional.of(
                 new ElasticsearchFacts.PollFailure(problem, "it is so", Fixtures.NOW.minusSeconds(1), Fixtures.NOW));
         return this;
     }
 
-    /** A pod in another state; the operator begins with a pod without any. */
+    /** Sets the status of a node's pod. The function receives a pod without a status. */
     public Scene pod(String node, UnaryOperator<Pods> state) {
         pods.put(node, state);
         return this;
     }
 
-    /** The pod of the node has been made of the wanted spec already. */
+    /** The pods of these nodes already match the desired spec. */
     public Scene current(String... nodes) {
         current.addAll(List.of(nodes));
         return this;
     }
 
-    /** Its pod is not there; Elasticsearch may list it or not. */
+    /** The pod of the node does not exist. This does not change what Elasticsearch lists. */
     public Scene podless(String node) {
         absent.add(node);
         return this;
     }
 
-    /** Neither Kubernetes nor Elasticsearch has it. */
+    /** The pod of the node does not exist, and Elasticsearch does not list the node. */
     public Scene away(String node) {
-        return podless(node).says(a -> a.without(node));
+        return podless(node).answers(a -> a.without(node));
     }
 
     public Scene zone(String node, String zone) {
@@ -157,7 +157,7 @@ public final class Scene {
         return this;
     }
 
-    /** Its claim says that the operator took its vote. */
+    /** Annotates the node's claim: the operator excluded it from voting. The value lists other clients' exclusions. */
     public Scene marked(String node, String ofOthers) {
         marks.put(node, ofOthers);
         return this;
@@ -173,19 +173,19 @@ public final class Scene {
         return this;
     }
 
-    /** Somebody deleted the StatefulSet and orphaned its pods, which are seen no more. */
+    /** The StatefulSet of the pool was deleted. Its orphaned pods are not in the observation. */
     public Scene withoutStatefulSet(String pool) {
         withoutSet.add(pool);
         return this;
     }
 
-    /** Its StatefulSet has the template of the running spec. */
+    /** The StatefulSet of the pool still has the template of the running spec. */
     public Scene behind(String pool) {
         behind.add(pool);
         return this;
     }
 
-    /** Its StatefulSet has another size than the running spec. */
+    /** Sets the replicas of the pool's StatefulSet, instead of those in the running spec. */
     public Scene size(String pool, int nodes) {
         sizes.put(pool, nodes);
         return this;
@@ -212,25 +212,25 @@ public final class Scene {
 
     public Plan plan() {
         ElasticCluster wanted = wanted();
-        return Planner.plan(wanted, world(wanted).see(), Fixtures.NOW);
+        return Planner.plan(wanted, world(wanted).observe(), Fixtures.NOW);
     }
 
-    /** The plan when it was found elsewhere that a Secret is missing. */
-    public Plan planKnowing(String message) {
+    /** The plan when an earlier step of the reconcile has found that a Secret is missing. */
+    public Plan planWithProblem(String message) {
         ElasticCluster wanted = wanted();
         var problem = new dev.shardwright.cluster.plan.Problem(ConditionReason.SecretMissing, message);
-        return Planner.plan(wanted, world(wanted).see(), List.of(problem), Fixtures.NOW, Set.of());
+        return Planner.plan(wanted, world(wanted).observe(), List.of(problem), Fixtures.NOW, Set.of());
     }
 
-    /** The plan when some rules are out of force. */
+    /** The plan with these rules disabled. */
     public Plan planWithout(NodeRule... rules) {
         ElasticCluster wanted = wanted();
-        return Planner.plan(wanted, world(wanted).see(), List.of(), Fixtures.NOW, Set.of(rules));
+        return Planner.plan(wanted, world(wanted).observe(), List.of(), Fixtures.NOW, Set.of(rules));
     }
 
-    /** The picture that the plan is made of. */
-    public Observation see() {
-        return world(wanted()).see();
+    /** The observation from which the plan is computed. */
+    public Observation observe() {
+        return world(wanted()).observe();
     }
 
     private World world(ElasticCluster wanted) {
@@ -246,7 +246,7 @@ public final class Scene {
             }
         }
         Answer answer = Answer.of(running);
-        told.forEach(change -> change.accept(answer));
+        answerChanges.forEach(change -> change.accept(answer));
         world.facts(facts.orElseGet(() -> new ElasticsearchFacts(answer.facts().known(), failure)));
         if (!formed) {
             world.offer(running.getSpec().nodePools().stream()
@@ -286,7 +286,7 @@ public final class Scene {
         }
     }
 
-    /** The nodes whose claims grow to the size that the spec has for their pool now. */
+    /** Sets the storage size of a pool in the desired spec, and returns the nodes whose claims get this size. */
     public List<String> grown(String pool, String size) {
         wantedPools = wantedPools.replaceAll("(name: " + pool + ",.*size: )1Gi", "$1" + size);
         return plan().actions().stream()
@@ -305,8 +305,8 @@ public final class Scene {
                 .orElseThrow();
     }
 
-    /** The rule that holds a node; empty when none does. */
-    public Optional<NodeRule> holds(String name) {
+    /** The rule that blocks a node, if any. */
+    public Optional<NodeRule> blockedBy(String name) {
         return node(name).blockedBy();
     }
 
@@ -329,15 +329,15 @@ public final class Scene {
         return all;
     }
 
-    /** The nodes of an intent that nothing holds. */
-    public List<String> free(Intent intent) {
+    /** The nodes with this intent that no rule blocks. */
+    public List<String> unblocked(Intent intent) {
         return plan().nodes().stream()
                 .filter(n -> n.intent() == intent && n.blockedBy().isEmpty())
                 .map(NodePlan::node)
                 .toList();
     }
 
-    /** Annotations that are to be on the claims that are written, by node. */
+    /** The VOTE_WITHDRAWN annotation of each claim that the plan updates, by node. */
     public Map<String, Optional<String>> marks() {
         Map<String, Optional<String>> all = new HashMap<>();
         plan().actions().stream()

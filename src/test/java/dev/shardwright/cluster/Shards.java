@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where shards lie, one line a shard, the primary first: {@code "logs/0: es-data-0 es-data-1"}. A copy is a node, or
- * {@code a>b} (moves from a to b), {@code ~a} (recovers on a), {@code -} (is unassigned).
+ * Parses shard locations: one line per shard, the primary first, such as {@code "logs/0: es-data-0 es-data-1"}. A copy
+ * is a node name, {@code a>b} (relocating from a to b), {@code ~a} (recovering on a), or {@code -} (unassigned).
  */
 public final class Shards {
-    /** What each copy has on disk. */
+    /** The size of each shard copy in bytes. */
     public static final long SIZE = 1 << 20;
 
     private Shards() {}

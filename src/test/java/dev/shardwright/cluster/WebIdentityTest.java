@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pods as the documentation of repository-s3 asks for them, in the clusters that need it and in no others. */
+/** Only clusters that need it get the pod configuration that the documentation of repository-s3 requires. */
 class WebIdentityTest {
     private static final String FOLDER = "/usr/share/elasticsearch/config/repository-s3";
     private static final String ROLE = "arn:aws:iam::1:role/backup";
@@ -54,7 +54,7 @@ class WebIdentityTest {
 
     /** The webhook of EKS sets it from the annotation of the service account. */
     @Test
-    void roleMayComeFromElsewhere() {
+    void roleArnIsOptional() {
         PodTemplateSpec template =
                 template(WebIdentity.addTo(Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity}"))));
         assertThat(variables(elasticsearch(template)))
@@ -62,9 +62,9 @@ class WebIdentityTest {
                 .containsKey("AWS_WEB_IDENTITY_TOKEN_FILE");
     }
 
-    /** The second one is told so, and changes no pod. */
+    /** A second repository with another role changes no pod. */
     @Test
-    void podsHaveTheRoleOfTheFirst() {
+    void podsHaveTheRoleOfTheFirstRepository() {
         List<SnapshotRepository> both = List.of(
                 repository("keys", "{type: Static, secretName: keys}"),
                 repository("first", "{type: WebIdentity, roleArn: '" + ROLE + "'}"),
@@ -74,7 +74,7 @@ class WebIdentityTest {
                 .containsEntry("AWS_ROLE_ARN", ROLE);
     }
 
-    /** Nothing restarts on an upgrade of the operator, nor for a repository that needs nothing of the pods. */
+    /** Neither an operator upgrade nor a repository with other credentials restarts a pod. */
     @ParameterizedTest
     @ValueSource(strings = {"{type: InstanceRole}", "{type: Static, secretName: keys}"})
     void otherCredentialsChangeNoPod(String credentials) {
@@ -85,7 +85,7 @@ class WebIdentityTest {
     }
 
     @Test
-    void usersHaveTheLastWord() {
+    void podTemplateOfTheUserTakesPrecedence() {
         ElasticCluster cluster = Fixtures.cluster(Fixtures.SPEC.replace(
                 "roles: [data, ingest]",
                 "roles: [data, ingest], podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name:"

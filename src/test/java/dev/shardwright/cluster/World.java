@@ -35,7 +35,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** What there is of a cluster; {@link #see} makes the picture of it. */
+/** The Kubernetes objects and Elasticsearch facts of a cluster. {@link #observe} returns them as an Observation. */
 public final class World {
     private final ElasticCluster cluster;
     /** Pod templates by pool and revision: like the operator, tests create each of them once. */
@@ -44,7 +44,7 @@ public final class World {
     private final List<StatefulSet> statefulSets = new ArrayList<>();
     private final List<Pod> pods = new ArrayList<>();
     private final List<PersistentVolumeClaim> claims = new ArrayList<>();
-    private final List<PersistentVolumeClaim> goingClaims = new ArrayList<>();
+    private final List<PersistentVolumeClaim> terminatingClaims = new ArrayList<>();
     private final List<ConfigMap> configMaps = new ArrayList<>();
     private final List<ControllerRevision> revisions = new ArrayList<>();
     private final Map<String, Optional<Secret>> secrets = new HashMap<>();
@@ -58,12 +58,12 @@ public final class World {
         this.cluster = cluster;
     }
 
-    /** A cluster at rest: everything there, every node a member, claims labelled, green. */
+    /** A green cluster without changes: all objects exist, all nodes are members, and all claims are labelled. */
     public static World settled(ElasticCluster cluster) {
         return settledWithout(cluster, "nobody");
     }
 
-    /** The same without the pod of one node, which Elasticsearch goes on to list. */
+    /** Like {@link #settled}, without the pod of one node. Elasticsearch still lists the node. */
     public static World settledWithout(ElasticCluster cluster, String podless) {
         World world = new World(cluster).statefulSets();
         List<String> nodes = new ArrayList<>();
@@ -80,38 +80,38 @@ public final class World {
         return world.facts(Fixtures.green(nodes));
     }
 
-    /** A pool that no spec has. */
+    /** A data pool that is not in the spec. */
     public static NodePool poolNamed(String name) {
         return new NodePool(name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null), null, null);
     }
 
-    /** The StatefulSets that the spec asks for, seen by their controller, and their revisions. */
+    /** Adds the StatefulSets of the spec and their revisions. Their controller has observed them. */
     public World statefulSets() {
         cluster.getSpec().nodePools().forEach(p -> statefulSet(p, p.replicas()));
         return this;
     }
 
-    /** One StatefulSet of another size than the spec asks for. */
+    /** Adds a StatefulSet with the given number of replicas. */
     public World statefulSet(NodePool pool, int replicas) {
         return statefulSet(pool, replicas, s -> {});
     }
 
-    /** One StatefulSet, changed. */
+    /** Adds a StatefulSet and applies the change to it. */
     public World statefulSet(NodePool pool, int replicas, Consumer<StatefulSet> change) {
         return statefulSet(cluster, pool, replicas, change);
     }
 
-    /** One StatefulSet as another spec of the cluster made it, changed. */
-    public World statefulSet(ElasticCluster maker, NodePool pool, int replicas, Consumer<StatefulSet> change) {
+    /** Adds a StatefulSet for the spec of {@code source} and applies the change to it. */
+    public World statefulSet(ElasticCluster source, NodePool pool, int replicas, Consumer<StatefulSet> change) {
         Revision revision = Revision.of(
-                maker,
+                source,
                 pool,
                 OptionalInt.empty(),
                 ElasticClusterSpec.REGISTRY,
                 hash -> Optional.ofNullable(TEMPLATES.get(pool.name() + hash)));
         TEMPLATES.putIfAbsent(pool.name() + revision.hash(), revision.template());
         StatefulSet set = new StatefulSetBuilder(
-                        PoolStatefulSet.of(maker, pool, revision, replicas, Optional.empty(), Optional.empty()))
+                        PoolStatefulSet.of(source, pool, revision, replicas, Optional.empty(), Optional.empty()))
                 .editMetadata()
                 .withUid("uid-" + pool.name())
                 .withGeneration(4L)
@@ -123,11 +123,11 @@ public final class World {
                 .build();
         change.accept(set);
         statefulSets.add(set);
-        revisions.add(revision.asRecord(maker, pool.name()));
+        revisions.add(revision.asRecord(source, pool.name()));
         return this;
     }
 
-    /** The StatefulSet of a pool, with a specification of the past. */
+    /** Adds the StatefulSet of a pool with an earlier revision. */
     public World outdatedStatefulSet(NodePool pool, String revision) {
         return statefulSet(
                 pool, pool.replicas(), s -> s.getMetadata().setAnnotations(Map.of(Labels.REVISION, revision)));
@@ -138,14 +138,14 @@ public final class World {
         return this;
     }
 
-    /** A claim as the StatefulSet of this resource makes it. */
+    /** Adds a claim as the StatefulSet of this resource creates it. */
     public World claim(String pool, int ordinal, Optional<String> uuid) {
         boolean master =
                 cluster.getSpec().pool(pool).map(NodePool::isMasterEligible).orElse(false);
         return claim(pool, ordinal, uuid, master, cluster.getMetadata().getUid());
     }
 
-    /** A claim of a pool that the spec may have dropped. */
+    /** Adds a claim of a pool that may no longer be in the spec. */
     public World claim(NodePool pool, int ordinal, Optional<String> uuid) {
         claim(
                 pool.name(),
@@ -163,7 +163,7 @@ public final class World {
         return changeClaim(node, c -> c.getMetadata().setAnnotations(Map.of(key, value)));
     }
 
-    /** A claim that is there, changed. */
+    /** Changes the existing claim of a node. */
     public World changeClaim(String node, Consumer<PersistentVolumeClaim> change) {
         claims.stream()
                 .filter(c -> c.getMetadata().getName().equals(Names.claim(node)))
@@ -177,7 +177,6 @@ public final class World {
         return this;
     }
 
-    /** A claim. */
     public World claim(String pool, int ordinal, Optional<String> uuid, boolean master, String resourceUid) {
         String name = cluster.getMetadata().getName();
         Map<String, String> labels = new HashMap<>(Labels.ofClaim(name));
@@ -227,7 +226,6 @@ public final class World {
         return this;
     }
 
-    /** The record of a revision. */
     public World revision(ControllerRevision record) {
         revisions.add(record);
         return this;
@@ -238,56 +236,46 @@ public final class World {
         return this;
     }
 
-    /** A Secret that the spec names; empty when it is missing. */
+    /** A Secret that the spec refers to. Empty means that it is missing. */
     public World secret(String name, Optional<Secret> secret) {
         secrets.put(name, secret);
         return this;
     }
 
-    /** What Kubernetes says of a StatefulSet whose pods it refuses. */
+    /** The error with which Kubernetes refuses to create the pods of a StatefulSet. */
     public World creationFailure(String statefulSet, Instant since, String message) {
         creationFailures.put(statefulSet, new CreationFailure(since, message));
         return this;
     }
 
-    /** A change of secure settings that running nodes are to take up. */
+    /** A change of secure settings that running nodes must reload. */
     public World change(SecureSettingsChange made) {
         change = Optional.of(made);
         return this;
     }
 
-    /** A claim that is deleted with an earlier resource of this name. */
-    public World goingClaim(String node) {
-        goingClaims.add(new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withName(Names.claim(node))
-                .endMetadata()
-                .build());
-        return this;
-    }
-
-    /** Somebody deletes the claim of a node. Kubernetes keeps it while its pod runs. */
+    /** Deletes the claim of a node. Kubernetes keeps it while its pod runs. */
     public World deleteClaim(String node) {
         changeClaim(node, c -> {
             c.getMetadata().setDeletionTimestamp(Fixtures.NOW.toString());
-            goingClaims.add(c);
+            terminatingClaims.add(c);
         });
-        claims.removeAll(goingClaims);
+        claims.removeAll(terminatingClaims);
         return this;
     }
 
-    /** What is known about an upgrade; by default, that nothing prevents it. */
+    /** Sets the reading for the upgrade check. By default, nothing prevents an upgrade. */
     public World upgrade(Optional<UpgradeReading> reading) {
         upgrade = reading;
         return this;
     }
 
-    public Observation see() {
+    public Observation observe() {
         return new Observation(
                 List.copyOf(statefulSets),
                 List.copyOf(pods),
                 List.copyOf(claims),
-                List.copyOf(goingClaims),
+                List.copyOf(terminatingClaims),
                 List.copyOf(configMaps),
                 List.copyOf(revisions),
                 Map.copyOf(secrets),

@@ -58,7 +58,7 @@ class PlanCommandTest {
     }
 
     @Test
-    @DisplayName("P1 long retention: the spare room holds a second replica, and 81 % after a loss is above the rule")
+    @DisplayName("P1 long retention: a second replica fits, and 81 % with one node lost is above the rule")
     void longRetention() throws IOException {
         JsonNode plan = json("--daily 1GB --retention 36mo --index-period month --replicas 1 --node-disk 2TB");
 
@@ -188,7 +188,7 @@ class PlanCommandTest {
             --node-memory 64GB --heap 40GB                     | more than half of the memory
             --node-memory 128GB --heap 40GB                    | Use --heap 31GB
             """)
-    void brokenRulesAreNamedWithAWayOut(String more, String note) throws IOException {
+    void notesExplainViolatedRules(String more, String note) throws IOException {
         String rest = more.contains("--daily") ? " --node-disk 2TB" : " " + LOGS;
 
         assertThat(notes(json(more + rest))).contains(note);

@@ -113,7 +113,7 @@ class AmazonDomainTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @DisplayName("F5 refusals: Amazon's own errors, in words with the way out")
+    @DisplayName("F5 refusals: Amazon's own errors are explained, with a solution")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -186,7 +186,7 @@ class AmazonDomainTest {
 
     @Test
     @DisplayName(
-            "F5 domains: a request that a domain does not offer is refused, and not tried again as a wrong password")
+            "F5 domains: a request that a domain does not offer is refused, and is not retried like a wrong password")
     void unsupported() {
         try (HttpData api = as(keys("AKIA", "secret"))) {
             Reply<Outcome<ElasticsearchApi.Done>> reply = api.putRepository("cs-automated", "s3", Map.of());
@@ -196,7 +196,7 @@ class AmazonDomainTest {
         }
     }
 
-    /** A backup without them would look complete. */
+    /** A backup without the missing indices would look complete. */
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({"orders, false", ".ds-orders-000001, false", ".opendistro_security, true"})
     @DisplayName("F5 domains: only system indices may be missing in the settings that a user can see")
@@ -231,7 +231,7 @@ class AmazonDomainTest {
         });
         try (HttpData api = as(keys("AKIA", "secret"))) {
             for (List<String> names : List.of(List.<String>of(), List.of("lo*"))) {
-                List<IndexDetails> indices = OneDataServerTest.granted(api.indices(names));
+                List<IndexDetails> indices = OneDataServerTest.acceptedValue(api.indices(names));
                 assertThat(indices).singleElement().satisfies(index -> {
                     assertThat(index.uuid()).isEqualTo("u");
                     assertThat(index.shards()).isEqualTo(2);
@@ -251,7 +251,7 @@ class AmazonDomainTest {
                     .get()
                     .isEqualTo(Optional.of(new RepositoryInfo("s3", Optional.empty(), Map.of())));
             cluster.answers(200, "{\"snapshots\":[]}");
-            assertThat(OneDataServerTest.granted(api.verifyRepository("cs-automated-enc")))
+            assertThat(OneDataServerTest.acceptedValue(api.verifyRepository("cs-automated-enc")))
                     .hasSize(1);
         }
         assertThat(domain.accepted()).as("nothing is written there").noneMatch(request -> request.contains("_verify"));

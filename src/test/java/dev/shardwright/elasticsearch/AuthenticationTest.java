@@ -19,13 +19,13 @@ class AuthenticationTest {
     }
 
     @Test
-    void theLineEndOfASecretIsNoPartOfTheKey() {
+    void whitespaceAroundAKeyIsRemoved() {
         assertThat(new ApiKey(" abc\n")).isEqualTo(new ApiKey("abc"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " \n", "S3CRET x", "S3CRET\r\nX-Other: y", "S3CRETä", "S3CRET\u0000"})
-    void aKeyThatIsNoHeaderIsRefusedAndNotQuoted(String key) {
+    void aKeyThatIsInvalidInAHeaderIsRefusedAndNotQuoted(String key) {
         assertThatThrownBy(() -> new ApiKey(key))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()

@@ -48,7 +48,7 @@ class BaseUrlTest {
                 "https://es_1/S3CRET",
                 "https://es/S3CRET\r\nX: y"
             })
-    void refusesWhatIsNoneAndQuotesNothing(String url) {
+    void refusesAnInvalidUrlWithoutQuotingIt(String url) {
         assertThatThrownBy(() -> BaseUrl.of(url))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasNoCause()

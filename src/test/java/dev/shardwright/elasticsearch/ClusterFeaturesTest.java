@@ -53,9 +53,9 @@ class ClusterFeaturesTest {
         assertThat(CLUSTER.canHold(all)).isEqualTo(possible);
     }
 
-    /** The owner of an external cluster chooses both texts. */
+    /** The owner of an external cluster controls both the filter and the attribute value. */
     @Test
-    void manyStarsInAFilterTakeNoTime() {
+    void aFilterWithManyWildcardsIsMatchedQuickly() {
         DataNode node = new DataNode(List.of("data"), Map.of("box", "a".repeat(100)));
         ClusterFeatures cluster = new ClusterFeatures(List.of(node), Set.of(), Optional.empty(), Optional.empty());
         assertCpuTimeBelow(

@@ -5,11 +5,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A call, under a name.
+ * A named API call.
  *
- * @param sent   the requests that it makes: method, path and body
- * @param answer one that it understands, for each of them
- * @param slow   whether it has 30 seconds
+ * @param sent   the requests that it sends: method, path and body
+ * @param answer a response that is valid for each of these requests
+ * @param slow   whether it has the timeout of 30 seconds
  */
 record DataCall(String name, Function<DataApi, Reply<?>> asked, List<String> sent, String answer, boolean slow) {
 

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What servers say when they refuse, shortened.
+ * Error responses of servers that refuse a request, shortened.
  *
- * @param name   what is wrong
- * @param call   a call that it happens to
- * @param type   the type that is told
- * @param tells  what users must find somewhere in its texts
+ * @param name          what is wrong
+ * @param call          a call that gets this response
+ * @param type          the reported error type
+ * @param expectedTexts texts that the reason or the causes must contain
  */
-record DataRefusals(String name, String call, int status, String type, String body, List<String> tells) {
+record DataRefusals(String name, String call, int status, String type, String body, List<String> expectedTexts) {
     private static final String ON_MASTER = "[r] path [x] is not accessible on master node";
 
     static final String NODES_8 = """

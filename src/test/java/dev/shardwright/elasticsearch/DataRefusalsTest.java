@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What servers refuse is an answer, and tells why. */
+/** A refusal by the server is returned as an answer that contains the reason. */
 class DataRefusalsTest extends OneDataServerTest {
     private static final String NO_SNAPSHOT =
             DetailAnswers.error("snapshot_missing_exception", "[r:s] is missing", 404);
@@ -30,35 +30,34 @@ class DataRefusalsTest extends OneDataServerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("refusals")
-    void tellsWhy(DataRefusals refusal) {
+    void reportsTheReason(DataRefusals refusal) {
         server.answers(refusal.status(), refusal.body());
-        ErrorResponse complaint = complaint(DataCall.of(refusal.call()).asked().apply(api));
-        assertThat(complaint.status()).isEqualTo(refusal.status());
-        assertThat(complaint.type()).isEqualTo(refusal.type());
-        assertThat(complaint.reason() + "\n" + String.join("\n", complaint.causes()))
-                .contains(refusal.tells());
-        assertThat(complaint.nodes()).isEmpty();
+        ErrorResponse error = errorOf(DataCall.of(refusal.call()).asked().apply(api));
+        assertThat(error.status()).isEqualTo(refusal.status());
+        assertThat(error.type()).isEqualTo(refusal.type());
+        assertThat(error.reason() + "\n" + String.join("\n", error.causes())).contains(refusal.expectedTexts());
+        assertThat(error.nodes()).isEmpty();
     }
 
     @Test
-    void tellsWhatEachNodeSaid() {
+    void reportsTheErrorOfEachNode() {
         server.answers(500, DataRefusals.NODES_8);
-        ErrorResponse complaint = complaint(api.verifyRepository("r"));
-        assertThat(complaint.type()).isEqualTo("repository_verification_exception");
-        assertThat(complaint.nodes())
+        ErrorResponse error = errorOf(api.verifyRepository("r"));
+        assertThat(error.type()).isEqualTo("repository_verification_exception");
+        assertThat(error.nodes())
                 .extracting(NodeError::nodeId, NodeError::nodeName)
                 .containsExactly(
                         tuple("W7bNoHEnTAm_3U", Optional.of("a2")), tuple("vcePIDiyS0u-aB", Optional.of("a1")));
-        assertThat(complaint.nodes().getFirst().text())
+        assertThat(error.nodes().getFirst().text())
                 .startsWith("RemoteTransportException[[a2]")
                 .endsWith("nested: AccessDeniedException[/snap/tests-9/data-W7.dat];");
-        assertThat(complaint.nodes().getLast().text())
+        assertThat(error.nodes().getLast().text())
                 .startsWith("RepositoryVerificationException[[r] a file written by master")
                 .endsWith("is not shared]");
-        assertThat(complaint.causes()).contains("access_denied_exception: /snap/tests-9/data-W7.dat");
+        assertThat(error.causes()).contains("access_denied_exception: /snap/tests-9/data-W7.dat");
     }
 
-    /** U2: waiting for a permission, the status says which one. */
+    /** U2: while a permission is missing, the status names it. */
     @Test
     void aMissingPermissionIsAFailureWithTheReasonOfTheServer() {
         String reason = "action [indices:admin/refresh] is unauthorized for user [op]";
@@ -69,7 +68,7 @@ class DataRefusalsTest extends OneDataServerTest {
 
     @ParameterizedTest
     @CsvSource({"429, circuit_breaking_exception", "503, no_shard_available_action_exception", "500, some_exception"})
-    void whatMayPassIsNoRefusal(int status, String type) {
+    void aTransientErrorIsNotARefusal(int status, String type) {
         server.answers(status, DetailAnswers.error(type, "later", status));
         assertThat(api.startSnapshot("r", "s", new NewSnapshot(List.of("a"), false, false, false, List.of(), Map.of())))
                 .isInstanceOf(Failure.class);
@@ -86,65 +85,65 @@ class DataRefusalsTest extends OneDataServerTest {
                 500,
                 "{\"error\":{\"type\":\"repository_verification_exception\",\"reason\":\"[r] ["
                         + String.join(", ", Collections.nCopies(50, node)) + "]\"" + cause + "}".repeat(40) + "}}");
-        ErrorResponse complaint = complaint(api.verifyRepository("r"));
-        assertThat(complaint.nodes()).hasSize(20);
-        assertThat(complaint.causes()).hasSize(10);
+        ErrorResponse error = errorOf(api.verifyRepository("r"));
+        assertThat(error.nodes()).hasSize(20);
+        assertThat(error.causes()).hasSize(10);
         assertThat(Stream.of(
-                                List.of(complaint.reason()),
-                                complaint.causes(),
-                                complaint.nodes().stream().map(NodeError::text).toList())
+                                List.of(error.reason()),
+                                error.causes(),
+                                error.nodes().stream().map(NodeError::text).toList())
                         .flatMap(List::stream))
                 .allSatisfy(text -> assertThat(text)
                         .hasSizeLessThanOrEqualTo(1000)
                         .doesNotContainPattern("\\p{Cntrl}")
                         .endsWith("x…"));
-        assertThat(complaint.causes().getFirst()).startsWith("c0: a b");
-        assertThat(complaint.nodes().getFirst().nodeName()).isEmpty();
+        assertThat(error.causes().getFirst()).startsWith("c0: a b");
+        assertThat(error.nodes().getFirst().nodeName()).isEmpty();
     }
 
     @Test
-    void aRefusalOfStrangeShapeTellsWhatItCan() {
+    void aRefusalWithAnUnexpectedStructureKeepsItsStatusAndType() {
         server.answers(
                 500,
                 "{\"error\":{\"type\":\"repository_exception\",\"reason\":{\"a\":1},\"caused_by\":\"x\",\"suppressed\":7}}");
-        assertThat(complaint(api.verifyRepository("r")))
+        assertThat(errorOf(api.verifyRepository("r")))
                 .isEqualTo(new ErrorResponse(500, "repository_exception", "", List.of(), List.of()));
     }
 
     @Test
-    void whatIsNotThereIsNoRefusalToAskFor() {
+    void readingAMissingObjectReturnsEmpty() {
         server.answers(404, NO_SNAPSHOT);
-        assertThat(granted(api.snapshot("r", "s"))).isEmpty();
-        assertThat(granted(api.progress("r", "s"))).isEmpty();
+        assertThat(acceptedValue(api.snapshot("r", "s"))).isEmpty();
+        assertThat(acceptedValue(api.progress("r", "s"))).isEmpty();
         server.answers(404, NO_REPOSITORY);
         assertThat(api.repository("r").asOptional().orElseThrow()).isEmpty();
     }
 
     @Test
-    void whatIsNotThereIsDeleted() {
+    void deletingAMissingObjectSucceeds() {
         server.answers(404, NO_SNAPSHOT);
-        assertThat(granted(api.deleteSnapshot("r", "s"))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.deleteSnapshot("r", "s"))).isEqualTo(new Done());
         server.answers(404, NO_REPOSITORY);
-        assertThat(granted(api.deleteRepository("r"))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.deleteRepository("r"))).isEqualTo(new Done());
     }
 
     @Test
-    void onlyTheServersOwnWordMakesSomethingMissing() {
+    void onlyA404WithTheMatchingErrorTypeMeansMissing() {
         server.answers(404, "{\"error\":\"no such page\"}");
         assertThat(api.snapshot("r", "s")).isInstanceOf(Failure.class);
         assertThat(api.deleteSnapshot("r", "s")).isInstanceOf(Failure.class);
         assertThat(api.repository("r")).isInstanceOf(Failure.class);
         server.answers(500, NO_SNAPSHOT);
-        assertThat(complaint(api.snapshot("r", "s")).status()).isEqualTo(500);
-        assertThat(complaint(api.deleteSnapshot("r", "s")).status()).isEqualTo(500);
+        assertThat(errorOf(api.snapshot("r", "s")).status()).isEqualTo(500);
+        assertThat(errorOf(api.deleteSnapshot("r", "s")).status()).isEqualTo(500);
         server.answers(500, NO_REPOSITORY);
         assertThat(api.repository("r")).isInstanceOf(Failure.class);
-        assertThat(complaint(api.putRepository("r", "fs", Map.of())).status()).isEqualTo(500);
+        assertThat(errorOf(api.putRepository("r", "fs", Map.of())).status()).isEqualTo(500);
     }
 
     @Test
-    void whoeverQuotesTheCredentialsIsNotQuoted() {
+    void credentialsInAnErrorAreMasked() {
         server.answers(400, DetailAnswers.error("bad_request_exception", "I got Basic b3A6cHc= of you", 400));
-        assertThat(complaint(api.count("a")).reason()).isEqualTo("I got Basic *** of you");
+        assertThat(errorOf(api.count("a")).reason()).isEqualTo("I got Basic *** of you");
     }
 }

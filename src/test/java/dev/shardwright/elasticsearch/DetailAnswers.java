@@ -1,6 +1,6 @@
 package dev.shardwright.elasticsearch;
 
-/** Answers of real servers to the questions of a change, shortened. */
+/** Responses of real servers to the queries that the operator sends during a change, shortened. */
 final class DetailAnswers {
     private static final String MEMBERS = """
             "cluster_name":"lab","master_node":"vcePIDiyS0u","nodes":{
@@ -9,7 +9,7 @@ final class DetailAnswers {
             "metadata":{"cluster_uuid":"k3ozFkIASrq","cluster_uuid_committed":true,"cluster_coordination":{
             "term":2,"last_committed_config":["vcePIDiyS0u"],"voting_config_exclusions":[]}}""";
 
-    /** 8.19: one copy moves, one is unassigned. */
+    /** 8.19: one copy is relocating, one is unassigned. */
     static final String STATE = "{" + MEMBERS + """
             ,"routing_table":{"indices":{
             "two":{"shards":{"0":[{"state":"UNASSIGNED","primary":true,"node":null,"relocating_node":null,"shard":0,
@@ -23,7 +23,7 @@ final class DetailAnswers {
     /** 7.17 and 8.19: a cluster without an index. */
     static final String STATE_WITHOUT_SHARDS = "{" + MEMBERS + ",\"routing_table\":{\"indices\":{}}}";
 
-    /** 7.17 when its filter reaches into the routing table. */
+    /** 7.17, when filter_path selects fields inside the routing table. */
     static final String STATE_WITHOUT_ROUTING = "{" + MEMBERS + "}";
 
     static final String SETTINGS = """
@@ -60,7 +60,7 @@ final class DetailAnswers {
             "shutdown_startedmillis":1624406108685,"status":"IN_PROGRESS","shard_migration":{"status":"COMPLETE"},
             "persistent_tasks":{"status":"COMPLETE"},"plugins":{"status":"COMPLETE"}}]}""";
 
-    /** What a server without the API makes of the question: information on nodes called "shutdown". */
+    /** A server without the shutdown API treats the request as a query for nodes named "shutdown". */
     static final String NO_SUCH_NODES =
             "{\"_nodes\":{\"total\":0,\"successful\":0,\"failed\":0},\"cluster_name\":\"lab\",\"nodes\":{}}";
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a restore must fit in, as servers tell it. */
+/** How the capacity that is available for a restore is read from the responses. */
 class HttpCapacityTest extends OneDataServerTest {
     private static final String LOW = "cluster.routing.allocation.disk.watermark.low";
 
     @Test
-    void understandsTheRoom() {
-        server.answers(200, IndexAnswers.ROOM_8_19);
+    void parsesCapacity() {
+        server.answers(200, IndexAnswers.CAPACITY_8_19);
         ClusterCapacity room = api.capacity().asOptional().orElseThrow();
         assertThat(room)
                 .isEqualTo(new ClusterCapacity(
@@ -28,8 +28,8 @@ class HttpCapacityTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsTheRoomOfOtherServers() {
-        server.answers(200, IndexAnswers.ROOM_7_10);
+    void parsesCapacityOfOtherServers() {
+        server.answers(200, IndexAnswers.CAPACITY_7_10);
         ClusterCapacity room = api.capacity().asOptional().orElseThrow();
         assertThat(room.low()).isEqualTo(new Watermark.Used(0.5, Optional.empty()));
         assertThat(room.high()).isEqualTo(new Watermark.Free(1536));
@@ -39,27 +39,28 @@ class HttpCapacityTest extends OneDataServerTest {
     }
 
     @Test
-    void aSingleDataNodeIsAsFullAsItLikesWhereTheServerSaysSo() {
-        server.answers(200, IndexAnswers.ROOM_7_10.replace("[\"data\"]", "[\"ingest\"]"));
+    void watermarksCanBeDisabledForASingleDataNode() {
+        server.answers(200, IndexAnswers.CAPACITY_7_10.replace("[\"data\"]", "[\"ingest\"]"));
         ClusterCapacity room = api.capacity().asOptional().orElseThrow();
         assertThat(room.low()).isEqualTo(new Watermark.None());
         assertThat(room.bytesBelowLow()).isEqualTo(600);
-        server.answers(200, IndexAnswers.ROOM_8_19.replace("[\"data\"]", "[\"ingest\"]"));
+        server.answers(200, IndexAnswers.CAPACITY_8_19.replace("[\"data\"]", "[\"ingest\"]"));
         assertThat(api.capacity().asOptional().orElseThrow().low()).isInstanceOf(Watermark.Used.class);
     }
 
     @Test
-    void disksAreAsFullAsTheyLikeWithoutThresholds() {
+    void allFreeSpaceCountsWhenThresholdsAreDisabled() {
         server.answers(
-                200, IndexAnswers.ROOM_8_19.replace("threshold_enabled\":\"true\"", "threshold_enabled\":\"false\""));
+                200,
+                IndexAnswers.CAPACITY_8_19.replace("threshold_enabled\":\"true\"", "threshold_enabled\":\"false\""));
         assertThat(api.capacity().asOptional().orElseThrow().bytesBelowLow()).isEqualTo(700);
     }
 
     @Test
-    void theDefaultHeadroomIsNotThatOfAnotherWatermark() {
+    void theDefaultHeadroomDoesNotApplyToACustomWatermark() {
         server.answers(
                 200,
-                IndexAnswers.ROOM_8_19
+                IndexAnswers.CAPACITY_8_19
                         .replace("\"transient\":{}", "\"transient\":{\"" + LOW + "\":\"70%\"}")
                         .replace("\"" + LOW + "\":\"85%\",", ""));
         assertThat(api.capacity().asOptional().orElseThrow().low())

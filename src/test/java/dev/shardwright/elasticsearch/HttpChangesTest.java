@@ -15,11 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The changes: what is sent, and that only the server's own word counts as done. */
+/** Requests that change the cluster: what is sent, and that only a confirmation by the server counts as success. */
 class HttpChangesTest extends OneServerTest {
     private static final String TOO_SLOW = "timed out waiting for voting config exclusions to take effect";
 
-    /** A change, under a name. */
+    /** A named change. */
     private record Change(String name, Function<HttpElasticsearch, Reply<Done>> made, String answer) {
         @Override
         public String toString() {
@@ -54,14 +54,14 @@ class HttpChangesTest extends OneServerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("requests")
-    void saysWhatItWantsAndIsDone(Change change, String wanted) {
+    void sendsTheExpectedRequestAndSucceeds(Change change, String wanted) {
         server.answers(200, change.answer());
         assertThat(change.made().apply(api).asOptional()).contains(new Done());
         assertThat(server.sent()).containsExactly(wanted);
     }
 
     @Test
-    void noDrainTakesTheSettingAway() {
+    void drainingNoNodesRemovesTheSetting() {
         server.answers(200, DetailAnswers.ACKNOWLEDGED);
         assertThat(api.drain(Set.of()).asOptional()).isPresent();
         assertThat(server.sent()).singleElement().satisfies(sent -> assertThat(sent)
@@ -88,7 +88,7 @@ class HttpChangesTest extends OneServerTest {
 
     @ParameterizedTest(name = "{0}: {1} {3}")
     @MethodSource("refusals")
-    void isNeverDone(Change change, int status, String body, FailureKind problem) {
+    void aBadResponseIsAFailure(Change change, int status, String body, FailureKind problem) {
         server.answers(status, body);
         assertThat(failure(change.made().apply(api)).problem()).isEqualTo(problem);
     }
@@ -101,7 +101,7 @@ class HttpChangesTest extends OneServerTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("withBodies")
-    void withoutItsWordsItIsNotDone(Change change, String body) {
+    void aResponseWithoutConfirmationIsAFailure(Change change, String body) {
         server.answers(200, body);
         assertThat(failure(change.made().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
@@ -127,14 +127,14 @@ class HttpChangesTest extends OneServerTest {
 
     @ParameterizedTest
     @MethodSource("votes")
-    void anExclusionThatIsWrittenDownNeedNotTakeEffectAtOnce(int status, String body, boolean done) {
+    void aRecordedExclusionNeedNotTakeEffectAtOnce(int status, String body, boolean done) {
         server.answers(status, body);
         assertThat(api.excludeFromVoting("m-0").asOptional().isPresent()).isEqualTo(done);
         assertThat(api.clearVotingExclusions().asOptional()).isEmpty();
     }
 
     @Test
-    void aRecordThatIsGoneIsForgotten() {
+    void deletingAMissingShutdownRecordSucceeds() {
         server.answers(
                 404,
                 DetailAnswers.error("resource_not_found_exception", "node [n1] is not currently shutting down", 404));
@@ -166,7 +166,7 @@ class HttpChangesTest extends OneServerTest {
     }
 
     @Test
-    void aChangeThatHangsIsNotDone() throws Exception {
+    void aChangeThatHangsTimesOut() throws Exception {
         try (RawServer silent = new RawServer(RawServer::readOn);
                 HttpElasticsearch impatient = new HttpElasticsearch(
                         new Target(List.of(silent.endpoint()), false, "op", "pw", List.of(), Optional.empty()),

@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is asked about snapshots, and how the answers of the servers are understood. */
+/** The requests about snapshots, and how the responses are parsed. */
 class HttpDataTest extends OneDataServerTest {
     private static final Instant START = Instant.ofEpochMilli(1795326401588L);
 
-    /** As 7.10 and OpenSearch say it. */
+    /** The response of 7.10 and OpenSearch. */
     private static final String NO_FEATURES =
             DetailAnswers.error("illegal_argument_exception", "Unknown parameter feature_states", 400);
 
@@ -34,17 +34,17 @@ class HttpDataTest extends OneDataServerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
-    void saysExactlyThis(DataCall call) {
+    void sendsExactlyTheExpectedRequests(DataCall call) {
         server.answers(200, call.answer());
         assertThat(call.asked().apply(api)).isInstanceOf(Reply.Answer.class);
         assertThat(server.sent()).containsExactlyElementsOf(call.sent());
     }
 
     @Test
-    void aSnapshotOfNothingTakesNothingByAccident() {
+    void aSnapshotWithoutIndicesExcludesAllIndices() {
         server.answers(200, "{\"accepted\":true}");
         NewSnapshot nothing = new NewSnapshot(List.of(), false, false, false, List.of(), Map.of());
-        assertThat(granted(api.startSnapshot("r", "s", nothing))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.startSnapshot("r", "s", nothing))).isEqualTo(new Done());
         assertThat(server.sent().getFirst()).contains("\"indices\":[\"*\",\"-*\"]", "\"feature_states\":[\"none\"]");
     }
 
@@ -52,7 +52,7 @@ class HttpDataTest extends OneDataServerTest {
     void theGlobalStateComesWithTheStatesOfAllFeatures() {
         server.answers(200, "{\"accepted\":true}");
         NewSnapshot whole = new NewSnapshot(List.of("a"), false, false, true, List.of(), Map.of());
-        assertThat(granted(api.startSnapshot("r", "s", whole))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.startSnapshot("r", "s", whole))).isEqualTo(new Done());
         assertThat(server.sent().getFirst())
                 .contains("\"include_global_state\":true")
                 .doesNotContain("feature_states");
@@ -73,13 +73,13 @@ class HttpDataTest extends OneDataServerTest {
 
     @ParameterizedTest
     @MethodSource("identities")
-    void knowsWhoAnswers(String body, ServerIdentity identity) {
+    void parsesTheServerIdentity(String body, ServerIdentity identity) {
         server.answers(200, body);
         assertThat(api.identity().asOptional()).contains(identity);
     }
 
     @Test
-    void understandsRepositories() {
+    void parsesRepositories() {
         server.answers(200, SnapshotAnswers.REPOSITORY_7_10);
         assertThat(api.repository("r/1").asOptional().orElseThrow())
                 .contains(new RepositoryInfo(
@@ -92,12 +92,12 @@ class HttpDataTest extends OneDataServerTest {
     @Test
     void namesTheNodesThatVerified() {
         server.answers(200, SnapshotAnswers.VERIFIED);
-        assertThat(granted(api.verifyRepository("r")))
+        assertThat(acceptedValue(api.verifyRepository("r")))
                 .containsExactly(new VerifiedNode("W7bNoHEnTAm", "a2"), new VerifiedNode("vcePIDiyS0u", "a1"));
     }
 
     @Test
-    void understandsAPartialSnapshot() {
+    void parsesAPartialSnapshot() {
         server.answers(200, SnapshotAnswers.PARTIAL_8_19);
         SnapshotInfo partial = new SnapshotInfo(
                 "nightly-1",
@@ -117,14 +117,14 @@ class HttpDataTest extends OneDataServerTest {
                         new FailedShard("a", 1, Optional.of("W7bNoHEnTAm"), "node shutdown"),
                         new FailedShard("a", 2, Optional.empty(), "")),
                 Map.of("shardwright.dev/uid", "x-y"));
-        assertThat(granted(api.snapshot("r", "nightly-1"))).contains(partial);
-        assertThat(granted(api.snapshots("r"))).containsExactly(partial);
+        assertThat(acceptedValue(api.snapshot("r", "nightly-1"))).contains(partial);
+        assertThat(acceptedValue(api.snapshots("r"))).containsExactly(partial);
     }
 
     @Test
-    void understandsASnapshotUnderWay() {
+    void parsesASnapshotInProgress() {
         server.answers(200, SnapshotAnswers.RUNNING_7_10);
-        SnapshotInfo running = granted(api.snapshot("r", "nightly-1")).orElseThrow();
+        SnapshotInfo running = acceptedValue(api.snapshot("r", "nightly-1")).orElseThrow();
         assertThat(running.state()).isEqualTo(SnapshotInfo.State.IN_PROGRESS);
         assertThat(running.start()).contains(START);
         assertThat(running.end()).isEmpty();
@@ -133,9 +133,9 @@ class HttpDataTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsACancelledSnapshot() {
+    void parsesACancelledSnapshot() {
         server.answers(200, SnapshotAnswers.FAILED_OPENSEARCH);
-        SnapshotInfo failed = granted(api.snapshot("r", "nightly-1")).orElseThrow();
+        SnapshotInfo failed = acceptedValue(api.snapshot("r", "nightly-1")).orElseThrow();
         assertThat(failed.state()).isEqualTo(SnapshotInfo.State.FAILED);
         assertThat(failed.reason()).isEqualTo("Snapshot was aborted by deletion");
         assertThat(failed.version()).contains("3.6.0");
@@ -144,13 +144,14 @@ class HttpDataTest extends OneDataServerTest {
     @Test
     void aRepositoryWithoutSnapshots() {
         server.answers(200, "{\"snapshots\":[],\"total\":0,\"remaining\":0}");
-        assertThat(granted(api.snapshots("r"))).isEmpty();
+        assertThat(acceptedValue(api.snapshots("r"))).isEmpty();
     }
 
     @Test
-    void understandsProgress() {
+    void parsesProgress() {
         server.answers(200, SnapshotAnswers.STATUS);
-        SnapshotProgress progress = granted(api.progress("r", "nightly-1")).orElseThrow();
+        SnapshotProgress progress =
+                acceptedValue(api.progress("r", "nightly-1")).orElseThrow();
         assertThat(progress)
                 .isEqualTo(new SnapshotProgress(
                         "u1",
@@ -161,13 +162,13 @@ class HttpDataTest extends OneDataServerTest {
                         new Files(20, 20_000_000_000L),
                         Optional.of(START)));
         server.answers(200, SnapshotAnswers.STATUS.replace("\"processed\"", "\"other\""));
-        assertThat(granted(api.progress("r", "nightly-1")).orElseThrow().done())
+        assertThat(acceptedValue(api.progress("r", "nightly-1")).orElseThrow().done())
                 .as("left out when all of it is done")
                 .isEqualTo(progress.added());
     }
 
     @Test
-    void aRestoreOfNothingIsNoneOfAll() {
+    void aRestoreWithoutIndicesIsNotSent() {
         server.answers(200, "{\"accepted\":true}");
         assertThat(failure(api.startRestore("r", "s", restoreOf(List.of(), false)))
                         .problem())
@@ -176,9 +177,9 @@ class HttpDataTest extends OneDataServerTest {
     }
 
     @Test
-    void aPlainRestoreSaysNothingOfFeaturesForTheyAreNotRestoredThen() {
+    void aPlainRestoreOmitsFeatureStates() {
         server.answers(200, "{\"accepted\":true}");
-        assertThat(granted(api.startRestore("r", "s", restoreOf(List.of("a"), false))))
+        assertThat(acceptedValue(api.startRestore("r", "s", restoreOf(List.of("a"), false))))
                 .isEqualTo(new Done());
         assertThat(server.sent())
                 .containsExactly("POST /_snapshot/r/s/_restore?master_timeout=20s&wait_for_completion=false "
@@ -189,7 +190,7 @@ class HttpDataTest extends OneDataServerTest {
     @Test
     void theGlobalStateComesWithoutFeatures() {
         server.answers(200, "{\"accepted\":true}");
-        granted(api.startRestore("r", "s", restoreOf(List.of("a"), true)));
+        acceptedValue(api.startRestore("r", "s", restoreOf(List.of("a"), true)));
         assertThat(server.sent())
                 .singleElement()
                 .asString()
@@ -197,12 +198,12 @@ class HttpDataTest extends OneDataServerTest {
     }
 
     @Test
-    void aServerThatKnowsNoFeaturesIsNotToldOfThem() {
+    void retriesWithoutFeatureStatesIfTheServerDoesNotSupportThem() {
         server.answers(exchange -> TestServer.send(
                 exchange,
                 server.sent().getLast().contains("feature_states") ? 400 : 200,
                 server.sent().getLast().contains("feature_states") ? NO_FEATURES : "{\"accepted\":true}"));
-        assertThat(granted(api.startRestore("r", "s", restoreOf(List.of("a"), true))))
+        assertThat(acceptedValue(api.startRestore("r", "s", restoreOf(List.of("a"), true))))
                 .isEqualTo(new Done());
         assertThat(server.sent())
                 .hasSize(2)
@@ -213,9 +214,9 @@ class HttpDataTest extends OneDataServerTest {
     }
 
     @Test
-    void aServerThatKnowsNoFeaturesIsNotSilentlyAskedForLess() {
+    void doesNotRetryWithoutFeatureStatesThatWereRequested() {
         server.answers(400, NO_FEATURES);
-        assertThat(complaint(api.startRestore("r", "s", SnapshotCalls.RESTORE)).reason())
+        assertThat(errorOf(api.startRestore("r", "s", SnapshotCalls.RESTORE)).reason())
                 .isEqualTo("Unknown parameter feature_states");
         assertThat(server.sent()).hasSize(1);
     }
@@ -244,7 +245,7 @@ class HttpDataTest extends OneDataServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "*", "a*", "_all", "_current", "a,b", "-a", "+a", "<a-{now/d}>", ".", ".."})
-    void aNameThatMayStandForSeveralIsNeverSent(String name) {
+    void aNameThatMayMatchSeveralObjectsIsNeverSent(String name) {
         server.answers(200, SnapshotAnswers.ACKNOWLEDGED);
         assertThat(named().map(call -> failure(call.apply(name).apply(api)).problem()))
                 .containsOnly(FailureKind.UNEXPECTED);

@@ -16,24 +16,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Documents and their hashes. */
 class HttpDocumentsTest extends OneDataServerTest {
-    /** Of the canonical text, made by another program. */
+    /** The hash of the canonical text, calculated by another program. */
     private static final String HASH = "cd1f1c9685ca4c0b321860e200a1d1f089fb8aae1526e8848c5274cb7b680bd8";
 
     @Test
-    void readsDocumentsAndTellsWhichAreMissing() {
+    void readsDocumentsAndReportsMissingOnes() {
         server.answers(200, IndexAnswers.SAMPLE);
-        Documents documents = granted(api.documents("a", IndexAnswers.KEYS));
+        Documents documents = acceptedValue(api.documents("a", IndexAnswers.KEYS));
         assertThat(documents.found())
                 .containsExactly(new Document(IndexAnswers.KEYS.getFirst(), 9_000_000_000L, 2, HASH));
         assertThat(documents.missing()).containsExactlyElementsOf(IndexAnswers.KEYS.subList(1, 3));
-        assertThat(granted(api.sample("a", 3))).isEqualTo(documents.found());
+        assertThat(acceptedValue(api.sample("a", 3))).isEqualTo(documents.found());
     }
 
     @Test
     void anEmptyIndexHasNoSample() {
         server.answers(200, IndexAnswers.SAMPLE.replaceAll("(?s)\"hits\":\\[.*?\\]", "\"hits\":[]"));
-        assertThat(granted(api.sample("a", 3))).isEmpty();
-        assertThat(server.sent()).as("no document is asked for").hasSize(1);
+        assertThat(acceptedValue(api.sample("a", 3))).isEmpty();
+        assertThat(server.sent()).as("no document is requested").hasSize(1);
     }
 
     @Test
@@ -43,7 +43,7 @@ class HttpDocumentsTest extends OneDataServerTest {
                 .toList();
         server.answers(exchange ->
                 TestServer.send(exchange, 200, nothingFound(server.sent().getLast())));
-        assertThat(granted(api.documents("a", keys))).isEqualTo(new Documents(List.of(), keys));
+        assertThat(acceptedValue(api.documents("a", keys))).isEqualTo(new Documents(List.of(), keys));
         assertThat(server.sent()).hasSize(3);
     }
 
@@ -74,7 +74,7 @@ class HttpDocumentsTest extends OneDataServerTest {
 
     @ParameterizedTest
     @MethodSource("sources")
-    void onlyContentMakesAHash(String one, String other, boolean same) {
+    void theHashDependsOnlyOnTheContent(String one, String other, boolean same) {
         assertThat(hash(one).equals(hash(other))).isEqualTo(same);
     }
 
@@ -83,7 +83,7 @@ class HttpDocumentsTest extends OneDataServerTest {
                 200,
                 "{\"docs\":[{\"_index\":\"a\",\"_id\":\"1\",\"_seq_no\":1,\"_primary_term\":1,\"found\":true,"
                         + "\"_source\":" + source + "}]}");
-        return granted(api.documents("a", List.of(new DocumentKey("1", Optional.empty()))))
+        return acceptedValue(api.documents("a", List.of(new DocumentKey("1", Optional.empty()))))
                 .found()
                 .getFirst()
                 .hash();

@@ -51,7 +51,7 @@ class HttpElasticsearchTest {
     }
 
     @Test
-    void asksByAddressInTheNameOfTheHost() throws Exception {
+    void connectsToTheAddressAndSendsTheHostName() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.HEALTH)) {
             HttpElasticsearch api = open(NO_DEADLINE, server.endpoint("es-0.nodes.prod.svc"));
             assertThat(api.health().asOptional())
@@ -64,7 +64,7 @@ class HttpElasticsearchTest {
     }
 
     @Test
-    void understandsView() throws Exception {
+    void parsesView() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.VIEW)) {
             ClusterView view =
                     open(NO_DEADLINE, server.endpoint("es")).view().asOptional().orElseThrow();
@@ -88,7 +88,7 @@ class HttpElasticsearchTest {
         }
     }
 
-    /** Elasticsearch needs more time for it in a cluster with many indices. */
+    /** Elasticsearch needs more time for this request in a cluster with many indices. */
     @Test
     void theViewHasTheLimitOfSlowRequests() throws Exception {
         try (RawServer silent = new RawServer(RawServer::readOn);
@@ -102,7 +102,7 @@ class HttpElasticsearchTest {
     }
 
     @Test
-    void understandsVersions() throws Exception {
+    void parsesVersions() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.VERSIONS)) {
             assertThat(open(NO_DEADLINE, server.endpoint("es"))
                             .versions()
@@ -158,7 +158,7 @@ class HttpElasticsearchTest {
 
     @ParameterizedTest
     @MethodSource("badAnswers")
-    void isNeverAnAnswer(int status, String body, FailureKind problem) throws Exception {
+    void aBadResponseIsAFailure(int status, String body, FailureKind problem) throws Exception {
         try (TestServer server = TestServer.plain().answers(status, body)) {
             Failure<?> failure =
                     failure(open(NO_DEADLINE, server.endpoint("es-0.svc")).health());
@@ -287,7 +287,7 @@ class HttpElasticsearchTest {
     }
 
     @Test
-    void passesOverNodesThatCannotBeReached() throws Exception {
+    void skipsUnreachableNodes() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.HEALTH)) {
             Endpoint dead = refused();
             HttpElasticsearch api = open(NO_DEADLINE, dead, refused(), server.endpoint("es"));
@@ -320,7 +320,7 @@ class HttpElasticsearchTest {
     }
 
     @Test
-    void closeEndsARequestUnderWay() throws Exception {
+    void closeCancelsARunningRequest() throws Exception {
         try (RawServer server = new RawServer(RawServer::readOn)) {
             HttpElasticsearch api = open(Duration.ofSeconds(30), server.endpoint());
             FutureTask<Reply<ClusterHealth>> asked = new FutureTask<>(api::health);
@@ -356,7 +356,7 @@ class HttpElasticsearchTest {
         return new Target(List.of(endpoints), false, "op", PASSWORD, List.of(), Optional.empty());
     }
 
-    /** A port below those that the system assigns: a port that was free a moment ago may belong to another test by now. */
+    /** Uses a port below the ephemeral range: a port that was free a moment ago may belong to another test by now. */
     private Endpoint refused() {
         return new Endpoint("gone", "127.0.0.1", ++closedPort);
     }

@@ -19,11 +19,11 @@ class HttpElasticsearchTlsTest {
     private static final Instant NOW = Instant.now();
     private static final Duration DAY = Duration.ofDays(1);
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create("ca", NOW, DAY);
-    private static final CertificateAuthority STRANGER = CertificateAuthority.create("ca", NOW, DAY);
+    private static final CertificateAuthority OTHER_AUTHORITY = CertificateAuthority.create("ca", NOW, DAY);
     private static final IssuedCertificate LEAF =
             AUTHORITY.issue(new LeafRequest("es", List.of("*.nodes.prod.svc"), List.of()), NOW, DAY);
     private static final IssuedCertificate OTHER_LEAF =
-            STRANGER.issue(new LeafRequest("es", List.of("*.nodes.prod.svc"), List.of()), NOW, DAY);
+            OTHER_AUTHORITY.issue(new LeafRequest("es", List.of("*.nodes.prod.svc"), List.of()), NOW, DAY);
     private static final String HOST = "es-0.nodes.prod.svc";
 
     private static TestServer server;
@@ -41,12 +41,12 @@ class HttpElasticsearchTlsTest {
     @Test
     void trustsItsAuthorityForTheNamesOfTheCertificate() {
         assertTrusted(target(HOST, List.of(AUTHORITY), Optional.empty()));
-        assertTrusted(target(HOST, List.of(STRANGER, AUTHORITY), Optional.empty()));
+        assertTrusted(target(HOST, List.of(OTHER_AUTHORITY, AUTHORITY), Optional.empty()));
     }
 
     @Test
     void anotherAuthorityOfTheSameName() {
-        assertRefused(target(HOST, List.of(STRANGER), Optional.empty()));
+        assertRefused(target(HOST, List.of(OTHER_AUTHORITY), Optional.empty()));
     }
 
     @Test
@@ -56,7 +56,7 @@ class HttpElasticsearchTlsTest {
 
     @Test
     void aPinnedLeafNeedsNoNameAndNoAuthority() {
-        assertTrusted(target("elsewhere", List.of(STRANGER), Optional.of(LEAF)));
+        assertTrusted(target("elsewhere", List.of(OTHER_AUTHORITY), Optional.of(LEAF)));
         assertTrusted(target("elsewhere", List.of(), Optional.of(LEAF)));
     }
 
@@ -64,7 +64,7 @@ class HttpElasticsearchTlsTest {
     void anotherLeafThanThePinnedOneIsCheckedAsUsual() {
         assertTrusted(target(HOST, List.of(AUTHORITY), Optional.of(OTHER_LEAF)));
         assertRefused(target("elsewhere", List.of(AUTHORITY), Optional.of(OTHER_LEAF)));
-        assertRefused(target(HOST, List.of(STRANGER), Optional.of(OTHER_LEAF)));
+        assertRefused(target(HOST, List.of(OTHER_AUTHORITY), Optional.of(OTHER_LEAF)));
         assertRefused(target(HOST, List.of(), Optional.of(OTHER_LEAF)));
     }
 
@@ -95,11 +95,12 @@ class HttpElasticsearchTlsTest {
 
     @Test
     void retargetChangesTheTrust() {
-        try (HttpElasticsearch api = TestClients.elasticsearch(target(HOST, List.of(STRANGER), Optional.empty()))) {
+        try (HttpElasticsearch api =
+                TestClients.elasticsearch(target(HOST, List.of(OTHER_AUTHORITY), Optional.empty()))) {
             assertThat(api.health().asOptional()).isEmpty();
             api.retarget(target(HOST, List.of(AUTHORITY), Optional.empty()));
             assertThat(api.health().asOptional()).isPresent();
-            api.retarget(target(HOST, List.of(STRANGER), Optional.empty()));
+            api.retarget(target(HOST, List.of(OTHER_AUTHORITY), Optional.empty()));
             assertThat(api.health().asOptional())
                     .as("no connection of the old trust is used")
                     .isEmpty();

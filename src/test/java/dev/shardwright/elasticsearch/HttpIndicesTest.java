@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the answers about indices are understood. */
+/** How the responses about indices are parsed. */
 class HttpIndicesTest extends OneDataServerTest {
     private static final Instant START = Instant.ofEpochMilli(1795326401588L);
 
@@ -41,24 +41,24 @@ class HttpIndicesTest extends OneDataServerTest {
     @Test
     void noExpressionMeansAllIndices() {
         server.answers(200, SnapshotAnswers.NO_INDICES);
-        assertThat(granted(api.indices(List.of()))).isEmpty();
+        assertThat(acceptedValue(api.indices(List.of()))).isEmpty();
         assertThat(server.sent().getFirst()).startsWith("GET /_cluster/state/metadata/_all?");
     }
 
-    /** U22: those of 90 indices were too large to be read. */
+    /** U22: the word lists of 90 indices were too large to read. */
     @Test
     void wordListsInSettingsAreNotRequested() {
         server.answers(200, SnapshotAnswers.INDICES_8_19);
-        assertThat(granted(api.indices(List.of()))).isNotEmpty();
+        assertThat(acceptedValue(api.indices(List.of()))).isNotEmpty();
         assertThat(server.sent().getFirst())
                 .contains(",-metadata.indices.*.settings.index%5C.analysis%5C.*,")
                 .contains(",-metadata.indices.*.settings.index%5C.query%5C.default_field*,");
     }
 
     @Test
-    void understandsIndices() {
+    void parsesIndices() {
         server.answers(200, SnapshotAnswers.INDICES_8_19);
-        List<IndexDetails> indices = granted(api.indices(List.of("*")));
+        List<IndexDetails> indices = acceptedValue(api.indices(List.of("*")));
         assertThat(indices).extracting(IndexDetails::name).containsExactly(".kib.1", "old");
         IndexDetails kib = indices.getFirst();
         assertThat(kib.settings())
@@ -74,19 +74,19 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsIndicesOfOtherServers() {
+    void parsesIndicesOfOtherServers() {
         server.answers(200, SnapshotAnswers.INDICES_7_10);
-        IndexDetails amazon = granted(api.indices(List.of("a"))).getFirst();
+        IndexDetails amazon = acceptedValue(api.indices(List.of("a"))).getFirst();
         assertThat(amazon.system()).isEmpty();
         assertThat(amazon.aliases()).containsExactly("x", "y");
         server.answers(200, SnapshotAnswers.INDICES_OPENSEARCH);
-        IndexDetails opensearch = granted(api.indices(List.of("a"))).getFirst();
+        IndexDetails opensearch = acceptedValue(api.indices(List.of("a"))).getFirst();
         assertThat(opensearch.system()).contains(false);
         assertThat(opensearch.createdVersion()).isEqualTo(137297827);
     }
 
     @Test
-    void understandsDataStreams() {
+    void parsesDataStreams() {
         server.answers(200, SnapshotAnswers.DATA_STREAMS);
         assertThat(api.dataStreams().asOptional().orElseThrow())
                 .containsExactly(new DataStreamInfo("logs", List.of(".ds-logs-1", ".ds-logs-2")));
@@ -102,9 +102,9 @@ class HttpIndicesTest extends OneDataServerTest {
     @Test
     void countsAndRefreshes() {
         server.answers(200, SnapshotAnswers.COUNTED);
-        assertThat(granted(api.count("a"))).isEqualTo(9_000_000_000L);
+        assertThat(acceptedValue(api.count("a"))).isEqualTo(9_000_000_000L);
         server.answers(200, SnapshotAnswers.REFRESHED);
-        assertThat(granted(api.refresh("a"))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.refresh("a"))).isEqualTo(new Done());
     }
 
     @Test
@@ -114,13 +114,13 @@ class HttpIndicesTest extends OneDataServerTest {
                 exchange,
                 200,
                 server.sent().getLast().contains("ignore_throttled=false") ? SnapshotAnswers.COUNTED : none));
-        assertThat(granted(api.count("a"))).isEqualTo(9_000_000_000L);
+        assertThat(acceptedValue(api.count("a"))).isEqualTo(9_000_000_000L);
         server.answers(200, none);
         assertThat(failure(api.count("a")).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
-    void understandsFeatures() {
+    void parsesFeatures() {
         server.answers(200, IndexAnswers.FEATURES);
         ClusterFeatures features = api.features().asOptional().orElseThrow();
         assertThat(features.plugins()).containsExactly("analysis-icu");
@@ -145,7 +145,7 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsAliases() {
+    void parsesAliases() {
         server.answers(200, IndexAnswers.ALIASES);
         assertThat(api.aliases().asOptional().orElseThrow())
                 .containsExactly(
@@ -155,7 +155,7 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void noIndexAtAllHasToBeConfirmed() {
+    void anEmptyAliasResponseIsCheckedAgainstTheClusterState() {
         server.answers(exchange -> TestServer.send(exchange, 200, noAliases(SnapshotAnswers.NO_INDICES)));
         assertThat(api.aliases().asOptional().orElseThrow()).isEmpty();
         assertThat(server.sent().getLast())
@@ -174,9 +174,9 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsRecoveries() {
+    void parsesRecoveries() {
         server.answers(200, IndexAnswers.RECOVERIES_8_19);
-        assertThat(granted(api.recoveries(List.of("a", ".ds-b ä"))))
+        assertThat(acceptedValue(api.recoveries(List.of("a", ".ds-b ä"))))
                 .containsExactly(
                         new ShardRecovery(
                                 "a",
@@ -203,17 +203,17 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void whatHasNotBegunIsNotAmongTheRecoveries() {
+    void anEmptyResponseMeansNoRecoveries() {
         server.answers(200, "{}");
-        assertThat(granted(api.recoveries(List.of("a")))).isEmpty();
+        assertThat(acceptedValue(api.recoveries(List.of("a")))).isEmpty();
     }
 
     private static final Optional<ShardRecovery.Source> SOURCE = Optional.of(new ShardRecovery.Source("r", "s", "two"));
 
     @Test
-    void understandsTheStatesOfShards() {
+    void parsesTheStatesOfShards() {
         server.answers(200, IndexAnswers.ROUTING);
-        assertThat(granted(api.shardStates(List.of("two", "one"))))
+        assertThat(acceptedValue(api.shardStates(List.of("two", "one"))))
                 .containsExactly(
                         new IndexShards(
                                 "two",
@@ -260,21 +260,21 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void anIndexThatIsNotInTheRoutingTableIsNotPassedOver() {
+    void anIndexMissingFromTheRoutingTableIsAFailure() {
         server.answers(200, IndexAnswers.ROUTING);
         assertThat(failure(api.shardStates(List.of("one", "three"))).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
-    void asksForManyIndicesInParts() {
+    void requestsManyIndicesInBatches() {
         List<String> names =
                 IntStream.range(10, 50).mapToObj(i -> "ä".repeat(100) + i).toList();
         server.answers(200, routing(names));
-        assertThat(granted(api.shardStates(names)))
+        assertThat(acceptedValue(api.shardStates(names)))
                 .extracting(IndexShards::index)
                 .containsExactlyElementsOf(names);
         server.answers(200, "{}");
-        assertThat(granted(api.recoveries(names))).isEmpty();
+        assertThat(acceptedValue(api.recoveries(names))).isEmpty();
         assertThat(server.sent()).hasSize(20).allSatisfy(sent -> assertThat(sent)
                 .hasSizeLessThan(3200));
         assertThat(server.sent().subList(10, 20))
@@ -282,7 +282,7 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void onePartThatIsRefusedStandsForAll() {
+    void oneRefusedBatchEndsTheWholeCall() {
         List<String> names =
                 IntStream.range(10, 20).mapToObj(i -> "ä".repeat(100) + i).toList();
         String missing = DetailAnswers.error("index_not_found_exception", "no such index [x]", 404);
@@ -290,7 +290,7 @@ class HttpIndicesTest extends OneDataServerTest {
             boolean second = server.sent().size() == 2;
             TestServer.send(exchange, second ? 404 : 200, second ? missing : routing(names));
         });
-        assertThat(complaint(api.shardStates(names)).type()).isEqualTo("index_not_found_exception");
+        assertThat(errorOf(api.shardStates(names)).type()).isEqualTo("index_not_found_exception");
         assertThat(server.sent()).hasSize(2);
     }
 
@@ -302,32 +302,32 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void whatIsClosedStaysClosed() {
+    void closingAClosedIndexSucceeds() {
         server.answers(200, "{\"acknowledged\":true,\"shards_acknowledged\":false,\"indices\":{}}");
-        assertThat(granted(api.close("a"))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.close("a"))).isEqualTo(new Done());
     }
 
     @Test
-    void whatIsGoneNeedsNoDeletion() {
+    void deletingAMissingIndexOrDataStreamSucceeds() {
         server.answers(200, SnapshotAnswers.ACKNOWLEDGED);
-        assertThat(granted(api.deleteIndex("a"))).isEqualTo(Deletion.DELETED);
-        assertThat(granted(api.deleteDataStream("a"))).isEqualTo(Deletion.DELETED);
+        assertThat(acceptedValue(api.deleteIndex("a"))).isEqualTo(Deletion.DELETED);
+        assertThat(acceptedValue(api.deleteDataStream("a"))).isEqualTo(Deletion.DELETED);
         server.answers(404, DetailAnswers.error("index_not_found_exception", "no such index [a]", 404));
-        assertThat(granted(api.deleteIndex("a"))).isEqualTo(Deletion.NOTHING_THERE);
-        assertThat(granted(api.deleteDataStream("a"))).isEqualTo(Deletion.NOTHING_THERE);
+        assertThat(acceptedValue(api.deleteIndex("a"))).isEqualTo(Deletion.NOTHING_THERE);
+        assertThat(acceptedValue(api.deleteDataStream("a"))).isEqualTo(Deletion.NOTHING_THERE);
         server.answers(404, DetailAnswers.error("resource_not_found_exception", "data_stream matching [a]", 404));
-        assertThat(granted(api.deleteDataStream("a")))
-                .as("as 7.10 and OpenSearch say it")
+        assertThat(acceptedValue(api.deleteDataStream("a")))
+                .as("the response of 7.10 and OpenSearch")
                 .isEqualTo(Deletion.NOTHING_THERE);
-        assertThat(complaint(api.deleteIndex("a")).type()).isEqualTo("resource_not_found_exception");
+        assertThat(errorOf(api.deleteIndex("a")).type()).isEqualTo("resource_not_found_exception");
     }
 
     @Test
-    void tellsWhetherAnIndexWasBlockedBefore() {
+    void reportsWhetherAnIndexWasBlockedBefore() {
         server.answers(200, IndexAnswers.BLOCKED);
-        assertThat(granted(api.blockWrites("a"))).isEqualTo(WriteBlock.ADDED);
+        assertThat(acceptedValue(api.blockWrites("a"))).isEqualTo(WriteBlock.ADDED);
         server.answers(200, IndexAnswers.BLOCKED_BEFORE);
-        assertThat(granted(api.blockWrites("a"))).isEqualTo(WriteBlock.THERE_BEFORE);
+        assertThat(acceptedValue(api.blockWrites("a"))).isEqualTo(WriteBlock.THERE_BEFORE);
     }
 
     static Stream<Arguments> unknown() {
@@ -338,16 +338,16 @@ class HttpIndicesTest extends OneDataServerTest {
 
     @ParameterizedTest
     @MethodSource("unknown")
-    void anOldServerThatKnowsNoSuchRequestRefuses(int status, String body, String reason) {
+    void aRequestThatAnOldServerDoesNotSupportIsARefusal(int status, String body, String reason) {
         server.answers(status, body);
         for (Reply<?> reply : List.of(api.blockWrites("a"), api.deleteDataStream("a"))) {
-            assertThat(complaint(reply).type()).isEqualTo("no_such_request");
-            assertThat(complaint(reply).reason()).startsWith(reason);
+            assertThat(errorOf(reply).type()).isEqualTo("no_such_request");
+            assertThat(errorOf(reply).reason()).startsWith(reason);
         }
     }
 
     @Test
-    void noNamesAtAllAreNotAllOfThem() {
+    void anEmptyListIsNeverSent() {
         server.answers(200, "{}");
         for (Reply<?> reply :
                 List.of(api.recoveries(List.of()), api.shardStates(List.of()), api.changeAliases(List.of()))) {
@@ -377,7 +377,7 @@ class HttpIndicesTest extends OneDataServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "*", "a*", "_all", "_current", "a,b", "-a", "+a", "<a-{now/d}>", ".", ".."})
-    void aNameThatMayStandForSeveralIsNeverSent(String name) {
+    void aNameThatMayMatchSeveralObjectsIsNeverSent(String name) {
         server.answers(200, SnapshotAnswers.ACKNOWLEDGED);
         assertThat(named().map(call -> failure(call.apply(name).apply(api)).problem()))
                 .containsOnly(FailureKind.UNEXPECTED);

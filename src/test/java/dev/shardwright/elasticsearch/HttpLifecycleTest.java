@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the answers about old indices are understood. */
+/** How the responses for the index lifecycle are parsed. */
 class HttpLifecycleTest extends OneDataServerTest {
     @Test
     void seesMergesOfAllNodes() {
@@ -30,9 +30,10 @@ class HttpLifecycleTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsSegments() {
+    void parsesSegments() {
         server.answers(200, LifecycleCalls.SEGMENTS);
-        assertThat(granted(api.segments(List.of("a")))).containsExactly(new IndexSegments("a", 2, 7, 10_000_000_000L));
+        assertThat(acceptedValue(api.segments(List.of("a"))))
+                .containsExactly(new IndexSegments("a", 2, 7, 10_000_000_000L));
     }
 
     @Test
@@ -45,16 +46,16 @@ class HttpLifecycleTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsPoliciesOfOpenSearch() {
+    void parsesPoliciesOfOpenSearch() {
         server.answers(200, LifecycleCalls.POLICIES);
-        assertThat(granted(api.policies(List.of("a", "b", "unlisted"))))
+        assertThat(acceptedValue(api.policies(List.of("a", "b", "unlisted"))))
                 .containsExactly(new IndexPolicy("a", Optional.of("hot-warm")), new IndexPolicy("b", Optional.empty()));
     }
 
     @Test
     void elasticsearchHasNoSuchPolicies() {
         server.answers(400, DetailAnswers.NO_HANDLER);
-        assertThat(granted(api.policies(List.of("a")))).containsExactly(new IndexPolicy("a", Optional.empty()));
+        assertThat(acceptedValue(api.policies(List.of("a")))).containsExactly(new IndexPolicy("a", Optional.empty()));
         assertThat(server.sent()).containsExactly("GET /_plugins/_ism/explain/a ", "GET /_opendistro/_ism/explain/a ");
     }
 
@@ -64,17 +65,18 @@ class HttpLifecycleTest extends OneDataServerTest {
             boolean old = server.sent().getLast().contains("_opendistro");
             TestServer.send(exchange, old ? 200 : 400, old ? LifecycleCalls.POLICIES : DetailAnswers.NO_HANDLER);
         });
-        assertThat(granted(api.policies(List.of("a")))).containsExactly(new IndexPolicy("a", Optional.of("hot-warm")));
+        assertThat(acceptedValue(api.policies(List.of("a"))))
+                .containsExactly(new IndexPolicy("a", Optional.of("hot-warm")));
     }
 
     @Test
     void onlyDatesAreUsed() {
         server.answers(200, LifecycleCalls.DATES);
-        assertThat(granted(api.newestDates(List.of("a", "b"), "@timestamp")))
+        assertThat(acceptedValue(api.newestDates(List.of("a", "b"), "@timestamp")))
                 .containsExactly(new NewestDate("a", Instant.ofEpochMilli(1795326401588L)));
 
         server.answers(200, LifecycleCalls.DATES.replace("2026-11-22T05:46:41.588Z", "1795326401"));
-        assertThat(granted(api.newestDates(List.of("a", "b"), "number"))).isEmpty();
+        assertThat(acceptedValue(api.newestDates(List.of("a", "b"), "number"))).isEmpty();
     }
 
     @ParameterizedTest
@@ -89,7 +91,7 @@ class HttpLifecycleTest extends OneDataServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "*", "_all", "a,b", "-a"})
-    void aNameThatMayStandForSeveralIsNeverSent(String name) {
+    void aNameThatMayMatchSeveralObjectsIsNeverSent(String name) {
         server.answers(200, SnapshotAnswers.REFRESHED);
         assertThat(failure(api.merge(name)).problem()).isEqualTo(FailureKind.UNEXPECTED);
         assertThat(failure(api.policies(List.of(name))).problem()).isEqualTo(FailureKind.UNEXPECTED);

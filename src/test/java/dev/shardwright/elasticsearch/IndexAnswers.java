@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Answers of several servers about indices, shortened. */
 final class IndexAnswers {
-    /** An index without aliases is told, too. */
+    /** The response also lists an index without aliases. */
     static final String ALIASES = """
             {"a":{"aliases":{"x":{"is_write_index":true},"y":{"filter":{"match_all":{}}}}},
             "b":{"aliases":{"x":{"is_write_index":false}}},".c":{"aliases":{}}}""";
@@ -25,7 +25,7 @@ final class IndexAnswers {
             "index":{"size":{"total_in_bytes":0,"reused_in_bytes":0,"recovered_in_bytes":0,"percent":"0.0%"},
             "files":{"total":0,"reused":0,"recovered":0,"percent":"0.0%"},"total_time_in_millis":0}}]}}""";
 
-    /** A restored index that no node may hold, a copy that failed, and an index that is well. */
+    /** A restored index that no node may hold, a failed shard copy, and a healthy index. */
     static final String ROUTING = """
             {"routing_table":{"indices":{
             "one":{"shards":{"0":[{"state":"STARTED","primary":false,"node":"W7bNoHEnTAm","relocating_node":null,
@@ -60,8 +60,8 @@ final class IndexAnswers {
             "active_primary_shards":7,"active_shards":11,"relocating_shards":1,"initializing_shards":2,
             "unassigned_shards":3,"delayed_unassigned_shards":0,"number_of_pending_tasks":0""";
 
-    /** The answers to all of its questions in one. */
-    static final String ROOM_8_19 = """
+    /** The responses to all requests of {@code capacity()}, merged into one. */
+    static final String CAPACITY_8_19 = """
             {"persistent":{"cluster.max_shards_per_node":"50"},"transient":{},
             "defaults":{"cluster.max_shards_per_node":"1000","cluster.routing.allocation.enable":"all",
             "cluster.routing.allocation.disk.threshold_enabled":"true",
@@ -72,8 +72,8 @@ final class IndexAnswers {
             "cluster.routing.allocation.disk.watermark.high.max_headroom":"150GB"},
             """ + NODES + "," + HEALTH + "}";
 
-    /** Amazon's, and OpenSearch's: they know no headroom. One data node is as full as it likes. */
-    static final String ROOM_7_10 = """
+    /** Amazon and OpenSearch: no max_headroom settings, and watermarks do not apply to a single data node. */
+    static final String CAPACITY_7_10 = """
             {"persistent":{},"transient":{"cluster.routing.allocation.enable":"NEW_PRIMARIES"},
             "defaults":{"cluster.max_shards_per_node":"1000","cluster.routing.allocation.enable":"all",
             "cluster.routing.allocation.disk.watermark.enable_for_single_data_node":"false",
@@ -81,7 +81,7 @@ final class IndexAnswers {
             "cluster.routing.allocation.disk.watermark.high":"1.5kb"},
             """ + NODES + "," + HEALTH + "}";
 
-    /** The answers to all of its questions in one. */
+    /** The responses to all requests of {@code features()}, merged into one. */
     static final String FEATURES = """
             {"_nodes":{"total":2,"successful":2,"failed":0},"nodes":{
             "vcePIDiyS0u":{"name":"a1","host":"10.0.0.1","ip":"10.0.0.1","roles":["data_hot"],
@@ -109,7 +109,7 @@ final class IndexAnswers {
     static final String BLOCKED =
             "{\"acknowledged\":true,\"shards_acknowledged\":true," + "\"indices\":[{\"name\":\"a\",\"blocked\":true}]}";
 
-    /** Nothing was to be done. */
+    /** The index already had the block. */
     static final String BLOCKED_BEFORE = "{\"acknowledged\":true,\"shards_acknowledged\":false,\"indices\":[]}";
 
     private IndexAnswers() {}

@@ -18,10 +18,10 @@ final class IndexCalls {
     private IndexCalls() {}
 
     static Stream<DataCall> all() {
-        return Stream.concat(questions(), changes());
+        return Stream.concat(queries(), changes());
     }
 
-    private static Stream<DataCall> questions() {
+    private static Stream<DataCall> queries() {
         return Stream.of(
                 slow(
                         "indices",
@@ -71,7 +71,7 @@ final class IndexCalls {
                                 "GET /_nodes/stats/fs?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.roles,"
                                         + "nodes.*.fs.total ",
                                 "GET /_cluster/health?master_timeout=3s&timeout=3s&expand_wildcards=open,hidden "),
-                        IndexAnswers.ROOM_8_19,
+                        IndexAnswers.CAPACITY_8_19,
                         false),
                 new DataCall(
                         "features",

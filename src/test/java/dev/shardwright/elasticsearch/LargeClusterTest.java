@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A cluster of 60,000 copies of shards: its state alone is larger than any other answer may be. */
+/** A cluster with 60,000 shard copies. Its cluster state exceeds the size limit for other responses. */
 @Isolated("it measures the heap, and its garbage collections stop all threads")
 class LargeClusterTest {
     private static final int INDICES = 30_000;

@@ -6,7 +6,7 @@ import static dev.shardwright.elasticsearch.DataCall.slow;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The calls about old indices, and answers of several servers, shortened. */
+/** The calls for the index lifecycle, and responses of several servers, shortened. */
 final class LifecycleCalls {
     static final String HEALTH = """
             {"cluster_name":"lab","status":"yellow","timed_out":false,"number_of_nodes":3,"number_of_data_nodes":2,

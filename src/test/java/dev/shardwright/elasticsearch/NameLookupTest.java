@@ -29,7 +29,7 @@ class NameLookupTest {
     }
 
     @Test
-    void whoeverWaitsCanBeInterruptedThoughTheLookupCannot() throws Exception {
+    void theCallerCanBeInterruptedWhileTheLookupHangs() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         Semaphore released = new Semaphore(0);
         NameLookup lookup = new NameLookup(host -> {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A test with one server and a door to its snapshots. */
+/** A test with one server and an {@link HttpData} client for it. */
 abstract class OneDataServerTest {
     TestServer server;
     HttpData api;
@@ -28,12 +28,12 @@ abstract class OneDataServerTest {
         server.close();
     }
 
-    static <T> T granted(Reply<Outcome<T>> reply) {
+    static <T> T acceptedValue(Reply<Outcome<T>> reply) {
         assertThat(reply.asOptional()).as(reply.toString()).get().isInstanceOf(Accepted.class);
         return ((Accepted<T>) reply.asOptional().orElseThrow()).value();
     }
 
-    static ErrorResponse complaint(Reply<?> reply) {
+    static ErrorResponse errorOf(Reply<?> reply) {
         assertThat(reply).isInstanceOf(Reply.Answer.class);
         Object verdict = reply.asOptional().orElseThrow();
         assertThat(verdict).isInstanceOf(Refused.class);

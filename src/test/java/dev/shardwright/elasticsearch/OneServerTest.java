@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A test with one server and a door to it. */
+/** A test with one server and an {@link HttpElasticsearch} client for it. */
 abstract class OneServerTest {
     TestServer server;
     HttpElasticsearch api;

@@ -23,14 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Clusters that the operator does not run, by their URLs. */
+/** External clusters, which the operator reaches by URL. */
 @SuppressWarnings("TimeInStaticInitializer") // certificates are checked against the clock of this machine
 class OutsideTargetTest {
     private static final Instant NOW = Instant.now();
     private static final Duration DAY = Duration.ofDays(1);
     private static final String SECRET = "s3cret-Pa55";
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create("ca", NOW, DAY);
-    private static final CertificateAuthority STRANGER = CertificateAuthority.create("ca", NOW, DAY);
+    private static final CertificateAuthority OTHER_AUTHORITY = CertificateAuthority.create("ca", NOW, DAY);
     private static final IssuedCertificate NAMED =
             AUTHORITY.issue(new LeafRequest("es", List.of("localhost"), List.of()), NOW, DAY);
     private static final IssuedCertificate MISNAMED =
@@ -68,7 +68,7 @@ class OutsideTargetTest {
 
     @ParameterizedTest
     @MethodSource("authentications")
-    void asksUnderThePrefixAsWhomItIsTold(Authentication authentication, String header) {
+    void usesThePathPrefixAndTheGivenAuthentication(Authentication authentication, String header) {
         String url = "http://localhost:" + port(plain) + "/search/v1/";
         try (HttpData api = open(url, authentication, new Trust.Public())) {
             assertThat(api.identity().asOptional()).isPresent();
@@ -98,7 +98,7 @@ class OutsideTargetTest {
 
     @Test
     void trustsTheGivenAuthorityForTheNameInTheUrl() {
-        try (HttpData api = open(url(tls), new ApiKey(SECRET), given(STRANGER, AUTHORITY))) {
+        try (HttpData api = open(url(tls), new ApiKey(SECRET), given(OTHER_AUTHORITY, AUTHORITY))) {
             assertThat(api.identity().asOptional()).isPresent();
         }
         assertThat(tls.requests().getFirst()).contains("Host=localhost:").endsWith("ApiKey " + SECRET);
@@ -106,7 +106,7 @@ class OutsideTargetTest {
 
     static Stream<Arguments> distrusted() {
         return Stream.of(
-                Arguments.of("another authority", url(tls), given(STRANGER)),
+                Arguments.of("another authority", url(tls), given(OTHER_AUTHORITY)),
                 Arguments.of("public authorities", url(tls), new Trust.Public()),
                 Arguments.of("no authority", url(tls), given()),
                 Arguments.of("another name", url(misnamed), given(AUTHORITY)),
@@ -125,17 +125,17 @@ class OutsideTargetTest {
     }
 
     @Test
-    void thePublicAuthoritiesAreThere() {
+    void thePublicAuthoritiesAreLoaded() {
         try (HttpData api = open(url(tls), new None(), new Trust.Public())) {
             assertThat(failure(api.identity()).message())
-                    .as("the certificate was checked against somebody")
+                    .as("the certificate was checked against at least one authority")
                     .contains("certification path");
         }
     }
 
     @Test
     void changesOfTrustAndUserAreFollowed() {
-        try (HttpData api = open(url(tls), new Basic("joe", "a"), given(STRANGER))) {
+        try (HttpData api = open(url(tls), new Basic("joe", "a"), given(OTHER_AUTHORITY))) {
             assertThat(api.identity().asOptional()).isEmpty();
             api.retarget(Target.outside(BaseUrl.of(url(tls)), new Basic("joe", "b"), given(AUTHORITY)));
             assertThat(api.identity().asOptional()).isPresent();
@@ -149,7 +149,7 @@ class OutsideTargetTest {
     }
 
     @Test
-    void aNameThatNobodyKnows() {
+    void anUnresolvableHostNameIsUnreachable() {
         String host = "x".repeat(70) + ".example"; // too long for a look-up to leave the machine
         try (HttpData api = open("https://" + host + ":9200/x", new Basic("joe", SECRET), new Trust.Public())) {
             Failure<?> failure = failure(api.identity());
@@ -160,7 +160,7 @@ class OutsideTargetTest {
     }
 
     @Test
-    void asksByNameAndNotByAddress() throws Exception {
+    void connectsByNameAndNotByAddress() throws Exception {
         assertThat(InetAddress.getByName("localhost").isLoopbackAddress()).isTrue();
         Target target = Target.outside(BaseUrl.of("http://localhost:1"), new None(), new Trust.Public());
         assertThat(target.endpoints()).containsExactly(new Endpoint("localhost", Optional.empty(), 1));

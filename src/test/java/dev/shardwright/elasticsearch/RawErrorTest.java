@@ -14,7 +14,7 @@ class RawErrorTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {"a | token-", "a | Your request: '", "[0123456789, ' | on the node [{"})
-    void aLongTextTakesNoTime(String begin, String part) {
+    void aLongTextIsParsedQuickly(String begin, String part) {
         String text = begin + part.repeat(30_000);
         String amazon = "{\"Message\":\"" + text + "\"}";
         String reason = "{\"error\":{\"type\":\"repository_verification_exception\",\"reason\":\"" + text + "\"}}";

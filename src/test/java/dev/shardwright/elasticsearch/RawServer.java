@@ -29,7 +29,7 @@ final class RawServer implements AutoCloseable {
     /** Reads the connection until the other side gives up. */
     static void readOn(Socket socket) throws IOException {
         while (socket.getInputStream().read() >= 0) {
-            // says nothing
+            // sends no response
         }
     }
 
@@ -39,7 +39,7 @@ final class RawServer implements AutoCloseable {
         for (int i = 0; i < 100_000; i++) {
             out.write(' ');
             out.flush();
-            Thread.sleep(10); // the drip itself, not a wait for something
+            Thread.sleep(10); // the delay is the behaviour under test, not a wait for a condition
         }
     }
 

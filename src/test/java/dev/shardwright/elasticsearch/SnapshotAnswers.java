@@ -4,7 +4,7 @@ package dev.shardwright.elasticsearch;
 final class SnapshotAnswers {
     static final String ACKNOWLEDGED = "{\"acknowledged\":true}";
 
-    /** Amazon's. */
+    /** The response of an Amazon domain. */
     static final String IDENTITY_7_10 = """
             {"name":"c1a","cluster_name":"4242:search","cluster_uuid":"uB_9xQ","version":{"number":"7.10.2",
             "build_flavor":"oss","build_type":"tar","lucene_version":"8.7.0"},"tagline":"You Know, for Search"}""";
@@ -25,7 +25,7 @@ final class SnapshotAnswers {
 
     static final String VERIFIED = "{\"nodes\":{\"W7bNoHEnTAm\":{\"name\":\"a2\"},\"vcePIDiyS0u\":{\"name\":\"a1\"}}}";
 
-    /** 7.10: an end of 0 stands for none. */
+    /** 7.10: an end time of 0 means that the snapshot has not ended. */
     static final String RUNNING_7_10 = """
             {"snapshots":[{"snapshot":"nightly-1","uuid":"u1","version_id":7100299,"version":"7.10.2",
             "indices":["a"],"data_streams":[],"include_global_state":true,"state":"IN_PROGRESS",
@@ -67,7 +67,7 @@ final class SnapshotAnswers {
             "old":{"state":"close","system":false,"settings":{"index.number_of_replicas":"1",
             "index.number_of_shards":"5","index.uuid":"u2","index.version.created":"7172999"}}}}}""";
 
-    /** Amazon's, without a word about the features of the server. */
+    /** The response of an Amazon domain, which does not mark system indices. */
     static final String INDICES_7_10 = """
             {"metadata":{"cluster_uuid":"uB_9xQ","indices":{"a":{"state":"open","aliases":["x","y"],
             "settings":{"index.number_of_replicas":"1","index.number_of_shards":"5","index.uuid":"u3",

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** An HTTP server that answers every request the same way and remembers what it was asked. */
+/** An HTTP server that answers every request the same way and records the requests. */
 final class TestServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
@@ -77,7 +77,7 @@ final class TestServer implements AutoCloseable {
         return requests;
     }
 
-    /** Methods, addresses and bodies. */
+    /** The method, URI and body of each request. */
     List<String> sent() {
         return sent;
     }

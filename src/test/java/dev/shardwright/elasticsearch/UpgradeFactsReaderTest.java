@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What decides about an upgrade, as servers tell it. */
+/** How the facts for an upgrade check are read from the responses. */
 class UpgradeFactsReaderTest extends OneDataServerTest {
     private static final String INDICES = """
             {"metadata":{"cluster_uuid":"k3ozFkIASrq","indices":{"old":{"state":"open","system":false,"aliases":[],
@@ -33,7 +33,7 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
             TestServer.send(
                     exchange,
                     last ? status : 200,
-                    last ? deprecations : path.startsWith("/_cluster/state") ? indices : IndexAnswers.ROOM_8_19);
+                    last ? deprecations : path.startsWith("/_cluster/state") ? indices : IndexAnswers.CAPACITY_8_19);
         });
         return UpgradeFactsReader.read(api);
     }
@@ -43,7 +43,7 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
     }
 
     @Test
-    void understandsAllParts() {
+    void parsesAllParts() {
         UpgradeFacts facts = facts(REPORT);
         assertThat(facts.indices()).containsExactly(new UpgradeFacts.Index("old", 7172999, false, false, true));
         assertThat(facts.capacity().disks()).extracting(NodeDisk::node).containsExactly("a1", "a3");
@@ -62,9 +62,9 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
                         new Issue("templates", Optional.of("t"), "m", ""))));
     }
 
-    /** As the distribution without this module answers. */
+    /** The response of a distribution without this module. */
     @Test
-    void aMissingApiIsNoFailure() {
+    void aMissingApiIsNotAFailure() {
         String none = "{\"error\":\"no handler found for uri [/_migration/deprecations] and method [GET]\"}";
         assertThat(read(INDICES, 400, none).asOptional().orElseThrow().deprecations())
                 .isEqualTo(new Deprecations.Unsupported());
@@ -72,7 +72,7 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {401, 403, 404, 429, 500, 503})
-    void anErrorIsNoReport(int status) {
+    void anErrorResponseIsAFailure(int status) {
         assertThat(failure(read(INDICES, status, REPORT)).message()).startsWith("GET /_migration/deprecations: ");
     }
 
@@ -87,14 +87,14 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
                 "\"message\":\"m\", | \"other\":1,",
                 "\"ml_settings\":[] | \"ml_settings\":7"
             })
-    void anIncompleteReportIsNone(String part, String instead) {
+    void anIncompleteReportIsMalformed(String part, String instead) {
         assertThat(REPORT).contains(part);
         assertThat(failure(read(INDICES, 200, REPORT.replace(part, instead))).problem())
                 .isEqualTo(FailureKind.MALFORMED);
     }
 
     @Test
-    void anUnknownLevelIsAnObstacle() {
+    void anUnknownLevelCountsAsCritical() {
         assertThat(facts(REPORT.replace("\"warning\"", "\"fatal\"")).deprecations())
                 .isInstanceOfSatisfying(Deprecations.Reported.class, told -> assertThat(told.critical())
                         .hasSize(4));

@@ -7,9 +7,9 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 
-/** Limits what a computation costs. Unlike the elapsed time, that does not depend on the load of the machine. */
+/** Limits the CPU time of a computation. Unlike the elapsed time, it does not depend on the load of the machine. */
 public final class CpuTime {
-    /** Ends the test of a computation that never ends. */
+    /** The timeout for a computation that never ends. */
     private static final Duration ENDLESS = Duration.ofMinutes(5);
 
     private CpuTime() {}

@@ -68,13 +68,13 @@ public class FakeElasticsearch implements DataApi {
             Set.of("analysis-icu"),
             Optional.of(Set.of("logs-30d")),
             Optional.of("basic"));
-    /** What was changed, in words. */
+    /** A description of each change. */
     public final List<String> changes = new ArrayList<>();
-    /** Whether it answers no request. */
-    public boolean isSilent;
+    /** If true, requests get no response. */
+    public boolean isUnreachable;
     /** How long the next snapshots take. */
-    public Duration snapshotsTake = Duration.ofSeconds(42);
-    /** How the next snapshots end. */
+    public Duration snapshotDuration = Duration.ofSeconds(42);
+    /** The final state of the next snapshots. */
     public SnapshotInfo.State outcome = SnapshotInfo.State.SUCCESS;
 
     /** Green, and no shard is moving. */
@@ -84,7 +84,7 @@ public class FakeElasticsearch implements DataApi {
     public NodeDisk disk = new NodeDisk("n1", 1L << 40, 1L << 39);
 
     /** How long a force merge takes. */
-    public Duration mergesTake = Duration.ofSeconds(50);
+    public Duration mergeDuration = Duration.ofSeconds(50);
 
     private Instant mergedAt = Instant.MIN;
     private int ids;
@@ -112,7 +112,7 @@ public class FakeElasticsearch implements DataApi {
         return index;
     }
 
-    public static <T> Reply<Outcome<T>> granted(T value) {
+    public static <T> Reply<Outcome<T>> accepted(T value) {
         return Reply.answer(new Outcome.Accepted<>(value));
     }
 
@@ -156,7 +156,7 @@ public class FakeElasticsearch implements DataApi {
     public Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
         change("registers " + name);
         repositories.put(name, new RepositoryInfo(type, Optional.of("uuid"), settings));
-        return granted(new Done());
+        return accepted(new Done());
     }
 
     @Override
@@ -168,13 +168,13 @@ public class FakeElasticsearch implements DataApi {
     public Reply<Outcome<Done>> deleteRepository(String name) {
         change("unregisters " + name);
         repositories.remove(name);
-        return granted(new Done());
+        return accepted(new Done());
     }
 
     @Override
     public Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
         return repositories.containsKey(name)
-                ? granted(
+                ? accepted(
                         nodes.stream().map(node -> new VerifiedNode(node, node)).toList())
                 : noRepository(name);
     }
@@ -200,7 +200,7 @@ public class FakeElasticsearch implements DataApi {
         }
         change("takes snapshot " + name);
         take(name, wanted);
-        return granted(new Done());
+        return accepted(new Done());
     }
 
     /** Takes a snapshot without a request. The indices are copied one after another. */
@@ -209,13 +209,13 @@ public class FakeElasticsearch implements DataApi {
                 .filter(i -> wanted.indices().contains(i.name) || (wanted.globalState() && i.system))
                 .toList();
         FakeSnapshot snapshot = new FakeSnapshot(
-                name, wanted.metadata(), clock.instant(), clock.instant().plus(snapshotsTake));
+                name, wanted.metadata(), clock.instant(), clock.instant().plus(snapshotDuration));
         snapshot.outcome = outcome;
         snapshots.put(name, snapshot);
         for (int i = 0; i < all.size(); i++) {
             FakeIndex index = all.get(i);
             snapshot.indices.put(index.name, index.copy(index.name, index.uuid));
-            clock.after(snapshotsTake.toMillis() * i / all.size(), () -> {
+            clock.after(snapshotDuration.toMillis() * i / all.size(), () -> {
                 FakeIndex copy = index.copy(index.name, index.uuid);
                 copy.lacking = indices.get(index.name) != index; // it was deleted
                 snapshot.indices.put(index.name, copy);
@@ -226,7 +226,7 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
         return repositories.containsKey(repository)
-                ? granted(Optional.ofNullable(snapshots.get(name)).map(s -> s.info(clock.instant())))
+                ? accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.info(clock.instant())))
                 : noRepository(repository);
     }
 
@@ -237,7 +237,7 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
-        return granted(snapshots.values().stream()
+        return accepted(snapshots.values().stream()
                 .sorted(Comparator.comparing((FakeSnapshot s) -> s.start).reversed())
                 .limit(most)
                 .map(s -> s.info(clock.instant()))
@@ -246,14 +246,14 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name) {
-        return granted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant())));
+        return accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant())));
     }
 
     @Override
     public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
         change("deletes snapshot " + name);
         snapshots.remove(name);
-        return granted(new Done());
+        return accepted(new Done());
     }
 
     /** All indices appear at once, and their shards are copied later. */
@@ -289,7 +289,7 @@ public class FakeElasticsearch implements DataApi {
         }
         change("restores " + name);
         indices.putAll(restored);
-        return granted(new Done());
+        return accepted(new Done());
     }
 
     private FakeIndex restored(
@@ -304,7 +304,8 @@ public class FakeElasticsearch implements DataApi {
             index.aliases.clear();
         }
         Map<String, String> filters = IndexOrigin.of(index.details(), Set.of()).allocation();
-        index.shards.replaceAll(s -> features.canHold(filters) ? FakeIndex.Shard.WAITING : FakeIndex.Shard.GIVEN_UP);
+        index.shards.replaceAll(
+                s -> features.canHold(filters) ? FakeIndex.Shard.WAITING : FakeIndex.Shard.ALLOCATION_FAILED);
         index.source = Optional.of(source);
         index.remembered = true;
         return index;
@@ -322,7 +323,7 @@ public class FakeElasticsearch implements DataApi {
                 .findFirst();
     }
 
-    /** The next shard of a restore that has not started makes one step. */
+    /** Advances the first restored shard that is not started by one state. */
     public void copyShards() {
         for (FakeIndex index : indices.values()) {
             for (int i = 0; i < index.shards.size(); i++) {
@@ -340,7 +341,7 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
-        return granted(indices.values().stream().map(FakeIndex::details).toList());
+        return accepted(indices.values().stream().map(FakeIndex::details).toList());
     }
 
     @Override
@@ -373,10 +374,10 @@ public class FakeElasticsearch implements DataApi {
                 aliases.remove(action.alias());
             }
         }
-        return granted(new Done());
+        return accepted(new Done());
     }
 
-    /** The answer from the documents of an index. */
+    /** Computes a response from an index, or returns an error if the index cannot be read. */
     private <T> Reply<Outcome<T>> read(String name, Function<FakeIndex, T> answer) {
         FakeIndex index = indices.get(name);
         if (index == null) {
@@ -391,16 +392,16 @@ public class FakeElasticsearch implements DataApi {
         }
         return index.settings.containsKey("index.blocks.read")
                 ? refused(403, "cluster_block_exception", "index [" + name + "] blocked by: [FORBIDDEN/7/index read]")
-                : granted(answer.apply(index));
+                : accepted(answer.apply(index));
     }
 
-    /** The answer for several indices: all must exist. */
+    /** Computes a response for several indices. All of them must exist. */
     private <T> Reply<Outcome<List<T>>> all(List<String> names, Function<FakeIndex, Stream<T>> answer) {
         return names.stream()
                 .filter(name -> !indices.containsKey(name))
                 .findFirst()
                 .<Reply<Outcome<List<T>>>>map(FakeElasticsearch::noIndex)
-                .orElseGet(() -> granted(names.stream()
+                .orElseGet(() -> accepted(names.stream()
                         .flatMap(name -> answer.apply(indices.get(name)))
                         .toList()));
     }
@@ -412,7 +413,7 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<Long>> count(String name) {
-        return indices.containsKey(name) && !indices.get(name).isWhole()
+        return indices.containsKey(name) && !indices.get(name).allShardsStarted()
                 ? Reply.failure(FailureKind.MALFORMED, "not every shard was counted")
                 : read(name, index -> (long) index.documents.size());
     }
@@ -430,7 +431,7 @@ public class FakeElasticsearch implements DataApi {
                 return read(name, index -> all);
             }
         }
-        return granted(all);
+        return accepted(all);
     }
 
     @Override
@@ -445,7 +446,7 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<Document>>> sample(String name, int size) {
-        return indices.containsKey(name) && !indices.get(name).isWhole()
+        return indices.containsKey(name) && !indices.get(name).allShardsStarted()
                 ? Reply.failure(FailureKind.UNAVAILABLE, "503 (search_phase_execution_exception)")
                 : read(
                         name,
@@ -473,7 +474,7 @@ public class FakeElasticsearch implements DataApi {
             return noIndex(name);
         }
         change(how + " " + name);
-        return granted(change.apply(index));
+        return accepted(change.apply(index));
     }
 
     @Override
@@ -525,13 +526,13 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<Outcome<Deletion>> deleteIndex(String name) {
         change("deletes index " + name);
-        return granted(indices.remove(name) == null ? Deletion.NOTHING_THERE : Deletion.DELETED);
+        return accepted(indices.remove(name) == null ? Deletion.NOTHING_THERE : Deletion.DELETED);
     }
 
     @Override
     public Reply<Outcome<Deletion>> deleteDataStream(String name) {
         change("deletes data stream " + name);
-        return granted(streams.removeIf(s -> s.name().equals(name)) ? Deletion.DELETED : Deletion.NOTHING_THERE);
+        return accepted(streams.removeIf(s -> s.name().equals(name)) ? Deletion.DELETED : Deletion.NOTHING_THERE);
     }
 
     // ---- old indices
@@ -546,18 +547,18 @@ public class FakeElasticsearch implements DataApi {
         return Reply.answer(clock.instant().isBefore(mergedAt));
     }
 
-    /** The merge continues after the time limit of the request. */
+    /** The merge continues after the timeout of the request. */
     @Override
     public Reply<Outcome<Done>> merge(String name) {
         return Outcome.then(
                 change("merges", name, index -> {
-                    mergedAt = clock.instant().plus(mergesTake);
-                    clock.after(mergesTake.toMillis(), () -> index.segments = 1);
+                    mergedAt = clock.instant().plus(mergeDuration);
+                    clock.after(mergeDuration.toMillis(), () -> index.segments = 1);
                     return new Done();
                 }),
-                done -> mergesTake.toSeconds() > 30
+                done -> mergeDuration.toSeconds() > 30
                         ? Reply.failure(FailureKind.TIMED_OUT, "no answer")
-                        : granted(done));
+                        : accepted(done));
     }
 
     @Override

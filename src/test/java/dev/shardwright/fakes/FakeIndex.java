@@ -21,12 +21,12 @@ public final class FakeIndex {
     public static final String HISTORY = "index.history.uuid";
     private static final String WRITE_BLOCK = "index.blocks.write";
 
-    /** Where the primary of a shard is. */
+    /** The state of a primary shard. */
     public enum Shard {
         WAITING,
         COPYING,
         STARTED,
-        GIVEN_UP,
+        ALLOCATION_FAILED,
         LOST
     }
 
@@ -35,14 +35,14 @@ public final class FakeIndex {
     public final Map<String, String> settings = new TreeMap<>();
     public final Map<String, Document> documents = new TreeMap<>();
     public final List<Shard> shards = new ArrayList<>();
-    /** By name: whether it is the write index. */
+    /** For each alias name: whether this index is its write index. */
     public final Map<String, Boolean> aliases = new TreeMap<>();
     /** Writes that have started. A write block waits for them. */
     public final List<Runnable> writesInProgress = new ArrayList<>();
 
     public boolean open = true;
     public boolean hidden;
-    /** Whether it belongs to a feature. */
+    /** Whether it is a system index of a feature. */
     public boolean system;
     /** Why its documents cannot be read. */
     public Optional<FailureKind> problem = Optional.empty();
@@ -50,7 +50,7 @@ public final class FakeIndex {
     public long operations;
     /** The snapshot from which it was restored. */
     public Optional<ShardRecovery.Source> source = Optional.empty();
-    /** Whether the nodes know this source. They forget it when they restart. */
+    /** Whether the recovery API still reports this source. The source is lost when the nodes restart. */
     public boolean remembered;
     /** The number of segments of each shard. */
     public int segments = 5;
@@ -96,7 +96,7 @@ public final class FakeIndex {
         }
     }
 
-    public boolean isWhole() {
+    public boolean allShardsStarted() {
         return shards.stream().allMatch(s -> s == Shard.STARTED);
     }
 
@@ -148,7 +148,8 @@ public final class FakeIndex {
     private IndexShards.Copy copy(int number, Shard shard) {
         return switch (shard) {
             case WAITING -> unassigned(number, "NEW_INDEX_RESTORED", "restore_source[r/s]", "no_attempt", source);
-            case GIVEN_UP -> unassigned(number, "ALLOCATION_FAILED", "a file is corrupt", "deciders_no", source);
+            case ALLOCATION_FAILED ->
+                unassigned(number, "ALLOCATION_FAILED", "a file is corrupt", "deciders_no", source);
             case LOST -> unassigned(number, "NODE_LEFT", "node_left [n1]", "no_valid_shard_copy", Optional.empty());
             case COPYING -> new IndexShards.Copy(number, true, ShardCopy.State.INITIALIZING, Optional.empty(), source);
             case STARTED ->

@@ -19,7 +19,7 @@ public final class FakeSnapshot {
 
     public final Instant start;
     public Instant end;
-    /** The state after its end. */
+    /** The final state. */
     public SnapshotInfo.State outcome = SnapshotInfo.State.SUCCESS;
     /** Why it has failed. */
     public String reason = "";
@@ -66,7 +66,7 @@ public final class FakeSnapshot {
                 metadata);
     }
 
-    /** One shard of each index is copied after the other. */
+    /** Reports one shard per index. The shards are copied one after another. */
     public SnapshotProgress progress(Instant now) {
         int all = indices.size();
         int done = (int) Math.min(

@@ -28,7 +28,7 @@ public final class SimulatedOperator {
     }
 
     /** What happens to a request. */
-    public enum Fate {
+    public enum RequestOutcome {
         Answered,
         /** It does not arrive, and gets no answer. */
         LostBefore,
@@ -41,23 +41,23 @@ public final class SimulatedOperator {
     }
 
     public final VirtualClock clock;
-    public final Random chance;
+    public final Random random;
     private final long seed;
-    /** The fate of each request. */
-    public Function<Receiver, Fate> fates = this::byChance;
+    /** Decides what happens to each request. */
+    public Function<Receiver, RequestOutcome> outcomes = this::randomOutcome;
     /** How likely it is that a request to Elasticsearch gets no answer. Kubernetes is three times as reliable. */
     public double faults;
-    /** The problems of requests without an answer. */
+    /** The possible failure kinds of a request without an answer. */
     public List<FailureKind> problems = List.of(FailureKind.values());
     /** How long a request to Elasticsearch takes at most, in milliseconds. */
-    public int slowest;
+    public int maxLatencyMillis;
     /** Whether a request without an answer can still arrive up to 20 seconds later. */
     public boolean isLate;
     /** How long it takes until the operator starts again after it was killed. */
     public Supplier<Duration> downtime;
     /** Called when the operator starts again. */
     public Runnable whenStarted = () -> {};
-    /** The last request to Elasticsearch: the name of the method. Empty after one to Kubernetes. */
+    /** The method name of the last request to Elasticsearch. Empty after a request to Kubernetes. */
     public String request = "";
     /** The number of requests to Elasticsearch. */
     public int requests;
@@ -68,11 +68,11 @@ public final class SimulatedOperator {
     public SimulatedOperator(VirtualClock clock, long seed) {
         this.clock = clock;
         this.seed = seed;
-        this.chance = new Random(seed);
-        this.downtime = () -> Duration.ofMillis(1_000 + chance.nextInt(10_000));
+        this.random = new Random(seed);
+        this.downtime = () -> Duration.ofMillis(1_000 + random.nextInt(10_000));
     }
 
-    /** The seed of {@link #chance}. */
+    /** The seed of {@link #random}. */
     public long seed() {
         return seed;
     }
@@ -97,17 +97,17 @@ public final class SimulatedOperator {
         }
     }
 
-    /** A cluster as this operator reaches it. */
-    public DataApi reach(FakeElasticsearch cluster) {
+    /** A client for the cluster that sends its requests through the simulated network. */
+    public DataApi clientFor(FakeElasticsearch cluster) {
         return (DataApi) Proxy.newProxyInstance(
                 DataApi.class.getClassLoader(), new Class<?>[] {DataApi.class}, (proxy, method, arguments) -> {
                     requests++;
                     request = method.getName();
-                    Optional<Reply<?>> answer = cluster.isSilent
+                    Optional<Reply<?>> answer = cluster.isUnreachable
                             ? Optional.empty()
                             : send(Receiver.Elasticsearch, () -> call(cluster, method, arguments));
                     return answer.orElseGet(
-                            () -> Reply.failure(problems.get(chance.nextInt(problems.size())), "no answer"));
+                            () -> Reply.failure(problems.get(random.nextInt(problems.size())), "no answer"));
                 });
     }
 
@@ -121,10 +121,10 @@ public final class SimulatedOperator {
         }
     }
 
-    /** Does this before each request to Elasticsearch with this name. */
+    /** Runs the action before each request to Elasticsearch with this method name. */
     public void before(String name, Runnable what) {
-        Function<Receiver, Fate> others = fates;
-        fates = receiver -> {
+        Function<Receiver, RequestOutcome> others = outcomes;
+        outcomes = receiver -> {
             if (request.equals(name)) {
                 what.run();
             }
@@ -134,8 +134,8 @@ public final class SimulatedOperator {
 
     /** Requests to Elasticsearch with this name get no answer. */
     public void lose(String name) {
-        Function<Receiver, Fate> others = fates;
-        fates = receiver -> request.equals(name) ? Fate.LostBefore : others.apply(receiver);
+        Function<Receiver, RequestOutcome> others = outcomes;
+        outcomes = receiver -> request.equals(name) ? RequestOutcome.LostBefore : others.apply(receiver);
     }
 
     private static RuntimeException thrown(Throwable error) {
@@ -152,40 +152,42 @@ public final class SimulatedOperator {
     }
 
     private <T> Optional<T> send(Receiver receiver, Supplier<T> what) {
-        Fate fate = fates.apply(receiver);
-        if (fate == Fate.KilledBefore) {
+        RequestOutcome outcome = outcomes.apply(receiver);
+        if (outcome == RequestOutcome.KilledBefore) {
             throw new StoppedException();
         }
-        if (fate == Fate.LostBefore) {
-            if (isLate && receiver == Receiver.Elasticsearch && chance.nextBoolean()) {
-                clock.after(1 + chance.nextInt(20_000), () -> {
+        if (outcome == RequestOutcome.LostBefore) {
+            if (isLate && receiver == Receiver.Elasticsearch && random.nextBoolean()) {
+                clock.after(1 + random.nextInt(20_000), () -> {
                     T unused = what.get();
                 });
             }
             return Optional.empty();
         }
         T answer = what.get();
-        if (fate == Fate.KilledAfter) {
+        if (outcome == RequestOutcome.KilledAfter) {
             throw new StoppedException();
         }
-        return fate == Fate.LostAfter ? Optional.empty() : Optional.of(answer);
+        return outcome == RequestOutcome.LostAfter ? Optional.empty() : Optional.of(answer);
     }
 
-    /** By {@link #faults}. While the request takes time, other events happen. */
-    public Fate byChance(Receiver receiver) {
+    /** Chooses randomly, based on {@link #faults}. Other events happen while the request is in progress. */
+    public RequestOutcome randomOutcome(Receiver receiver) {
         boolean isKubernetes = receiver == Receiver.Kubernetes;
         double likely = isKubernetes ? faults / 3 : faults;
-        boolean isLost = chance.nextDouble() < likely;
-        if (slowest > 0) {
-            boolean hangs = isLost && chance.nextInt(4) == 0;
-            clock.advance(Duration.ofMillis(hangs ? 8_000 : isKubernetes ? 5 : 1 + chance.nextInt(slowest)));
+        boolean isLost = random.nextDouble() < likely;
+        if (maxLatencyMillis > 0) {
+            boolean hangs = isLost && random.nextInt(4) == 0;
+            clock.advance(Duration.ofMillis(hangs ? 8_000 : isKubernetes ? 5 : 1 + random.nextInt(maxLatencyMillis)));
         }
-        if (isLost && isKubernetes && chance.nextBoolean()) {
+        if (isLost && isKubernetes && random.nextBoolean()) {
             kill();
         }
         if (!alive) {
-            return chance.nextBoolean() ? Fate.KilledBefore : Fate.KilledAfter;
+            return random.nextBoolean() ? RequestOutcome.KilledBefore : RequestOutcome.KilledAfter;
         }
-        return isLost ? Fate.LostBefore : chance.nextDouble() < likely / 2 ? Fate.LostAfter : Fate.Answered;
+        return isLost
+                ? RequestOutcome.LostBefore
+                : random.nextDouble() < likely / 2 ? RequestOutcome.LostAfter : RequestOutcome.Answered;
     }
 }

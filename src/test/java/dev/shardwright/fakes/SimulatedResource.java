@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A resource whose workflows run in virtual time. Like the API server, it stores statuses as JSON, and refuses those that
- * were made from an earlier version.
+ * A resource whose workflows run in virtual time. Like the API server, it stores statuses as JSON, and rejects writes
+ * that are based on an outdated resource version.
  */
 public class SimulatedResource<R extends CustomResource<?, S>, S> implements WorkflowResource<R, S>, WorkflowClock {
     public final SimulatedOperator operator;
@@ -28,12 +28,12 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
     public R resource;
     /** The statuses that were written. */
     public final List<S> written = new ArrayList<>();
-    /** How long the workflows have waited each time. */
+    /** The requested duration of each sleep of the workflows. */
     public final List<Duration> sleeps = new ArrayList<>();
     /** After this time, workflows are stopped. */
     public Instant end = Instant.MAX;
 
-    /** Whether statuses are stored as JSON. Long simulations do without this, because it needs much time. */
+    /** Whether statuses are stored as JSON. Long simulations disable this, because it is slow. */
     public boolean storesJson = true;
 
     private boolean isWoken;
@@ -55,7 +55,7 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
         end = instant().plusSeconds(seconds);
     }
 
-    /** Another client changes the resource. */
+    /** Simulates a change of the resource by another client. */
     public final void change(R next) {
         store(next);
         wake();
@@ -66,7 +66,7 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
         resource = next;
     }
 
-    /** Ends the current wait of a workflow: something has changed that it depends on. */
+    /** Ends the current wait of a workflow, because something that it depends on has changed. */
     public void wake() {
         isWoken = true;
     }

@@ -29,7 +29,7 @@ class KibanaClusterTest {
                 .isEqualTo(new Connection("https://es-http.ns.svc:9200", List.of("ca"), true));
     }
 
-    /** The certificate of a user is for other names than that of the Service. */
+    /** A user's certificate does not contain the name of the Service. */
     @Test
     void ownCertificateOfTheClusterIsTrustedWhateverItsNames() {
         assertThat(KibanaCluster.connection(kibana("clusterRef: {name: es}"), target(Optional.of("own"))))
@@ -37,7 +37,7 @@ class KibanaClusterTest {
     }
 
     @Test
-    void passwordOfAnExternalClusterGoesOnlyWhereItsSecretSays() {
+    void passwordOfAnExternalClusterIsSentOnlyToTheUrlInItsSecret() {
         assertThat(external("kb", "https://search.example.org:9200").login()).contains(new Login("kb", "secret"));
         KibanaCluster refused = external("kb", "https://elsewhere.example.org");
         assertThat(refused.login()).isEmpty();
@@ -46,7 +46,7 @@ class KibanaClusterTest {
     }
 
     @Test
-    void userThatKibanaRefusesIsRefusedInWords() {
+    void userThatKibanaRejectsIsReportedAsAProblem() {
         assertThat(external("elastic", "https://search.example.org:9200").problem())
                 .hasValueSatisfying(
                         why -> assertThat(why.message()).contains("use a user with the role kibana_system"));

@@ -58,7 +58,7 @@ class ClientJsonTest {
     }
 
     @Test
-    @DisplayName("E1 a resource as it is, and says nothing of it")
+    @DisplayName("E1 a valid resource, and reports no unreadable parts")
     void everything() {
         Restore restore = restore("{\"indices\":[\"a\"],\"verification\":\"None\",\"ofALaterVersion\":1}");
         assertThat(restore.getMetadata().getGeneration()).isEqualTo(3);
@@ -69,7 +69,7 @@ class ClientJsonTest {
     }
 
     @Test
-    @DisplayName("E1 the rest of a resource when parts are not readable, and names these parts; so do its copies")
+    @DisplayName("E1 the rest of a resource with unreadable parts, and lists these parts, also in copies")
     void parts() {
         Restore restore = restore("{\"snapshot\":\"s\",\"verification\":\"ByMagic\",\"rename\":{\"pattern\":{}}}");
         assertThat(restore.getSpec().snapshot()).isEqualTo("s");
@@ -139,13 +139,13 @@ class ClientJsonTest {
         assertThat(Unreadable.in(restore)).singleElement().asString().startsWith("spec.indexSettings.a.a.a");
         assertThat(json.clone(restore)).isEqualTo(restore);
 
-        // So does a watch, when it does not know the kind yet.
+        // A watch reads a generic resource first, because it does not know the kind yet.
         GenericKubernetesResource generic = json.unmarshal(json(spec), GenericKubernetesResource.class);
         assertThat(Unreadable.in(json.convertValue(generic, Restore.class))).isEqualTo(Unreadable.in(restore));
     }
 
     @Test
-    @DisplayName("E1 names as long as a request")
+    @DisplayName("E1 field names as long as the largest request")
     void longNames() {
         String name = "x".repeat(3 << 20);
         RestoreSpec spec = restore("{\"indexSettings\":{\"" + name + "\":1}}").getSpec();

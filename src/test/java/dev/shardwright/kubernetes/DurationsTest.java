@@ -14,9 +14,9 @@ class DurationsTest {
         assertThat(Durations.parse(text)).contains(Duration.ofSeconds(seconds));
     }
 
-    @ParameterizedTest(name = "\"{0}\" is none")
+    @ParameterizedTest(name = "\"{0}\" is invalid")
     @ValueSource(strings = {"", "5", "m", "5 m", "a while", "1d", "30m1h"})
-    void anythingElseIsNone(String text) {
+    void invalidTextReturnsEmpty(String text) {
         assertThat(Durations.parse(text)).isEmpty();
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A client that can only watch, by namespace and name; the test says what is seen. */
+/** A client that supports only watches, by namespace and name. The test sends the events. */
 public final class FakeWatches {
     private final Map<String, ResourceEventHandler<HasMetadata>> open = new HashMap<>();
     private final Map<String, List<HasMetadata>> objects = new HashMap<>();
@@ -26,7 +26,7 @@ public final class FakeWatches {
         return fake(KubernetesClient.class, "");
     }
 
-    /** What is watched now. */
+    /** The paths of the open watches. */
     public Set<String> open() {
         return new TreeSet<>(open.keySet());
     }
@@ -47,7 +47,7 @@ public final class FakeWatches {
         open.get(path).onDelete(object, false);
     }
 
-    @SuppressWarnings("unchecked") // The handler is of the kind of objects that the test gives.
+    @SuppressWarnings("unchecked") // The test sends only objects of the handler's type.
     private <T> T fake(Class<T> kind, String path) {
         InvocationHandler calls = (proxy, method, args) -> switch (method.getName()) {
             case "secrets" -> fake(MixedOperation.class, "");

@@ -20,7 +20,7 @@ class LabelsTest {
                 "short",
                 "muchLongerThanAnyUuidThatElasticsearchMakes",
             })
-    void uuidsComeBackFromLabels(String uuid) {
+    void uuidIsRestoredFromItsLabel(String uuid) {
         String label = Labels.uuidAsLabel(uuid);
         assertThat(label).matches("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?").hasSizeLessThan(64);
         assertThat(Labels.uuidFromLabel(label)).isEqualTo(uuid);
@@ -28,7 +28,7 @@ class LabelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "xx", "a"})
-    void labelsThatSomebodyElseWroteAreReadToo(String label) {
+    void malformedLabelsCanBeRead(String label) {
         assertThat(Labels.uuidFromLabel(label)).isNotNull();
     }
 

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 class LogContextTest {
-    /** The thread also works for other resources. */
+    /** The same thread also runs tasks of other resources. */
     @Test
     void resourceIsInTheLogOnlyWhileItsTaskRuns() {
         List<String> seen = new ArrayList<>();
-        Runnable look = () -> seen.add(
+        Runnable readContext = () -> seen.add(
                 MDC.get("resource.kind") + " " + MDC.get("resource.namespace") + "/" + MDC.get("resource.name"));
-        LogContext.of("ElasticCluster", "prod", "search", look).run();
-        look.run();
+        LogContext.of("ElasticCluster", "prod", "search", readContext).run();
+        readContext.run();
         assertThat(seen).containsExactly("ElasticCluster prod/search", "null null/null");
     }
 }

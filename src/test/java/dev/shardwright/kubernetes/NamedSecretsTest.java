@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Each Secret is watched as long as somebody names it. */
+/** A Secret is watched as long as a resource references it. */
 class NamedSecretsTest {
     private static final ResourceID ES = new ResourceID("es", "ns");
     private static final ResourceID ES2 = new ResourceID("es2", "ns");
@@ -21,11 +21,11 @@ class NamedSecretsTest {
             new SecretBuilder().withNewMetadata().withName("a").endMetadata().build();
 
     private final FakeWatches watches = new FakeWatches();
-    private final List<ResourceID> told = new ArrayList<>();
-    private final NamedSecrets secrets = new NamedSecrets(watches.client(), told::add);
+    private final List<ResourceID> notified = new ArrayList<>();
+    private final NamedSecrets secrets = new NamedSecrets(watches.client(), notified::add);
 
     @Test
-    void secretIsWatchedUntilTheLastThatNamesItIsForgotten() {
+    void secretIsWatchedUntilItsLastReferenceIsRemoved() {
         secrets.of(ES, Set.of("a", "b"));
         secrets.of(ES2, Set.of("a"));
         secrets.of(ELSEWHERE, Set.of("a"));
@@ -38,7 +38,7 @@ class NamedSecretsTest {
     }
 
     @Test
-    void secretThatIsNoLongerNamedIsLetGo() {
+    void secretThatIsNoLongerReferencedIsNotWatched() {
         secrets.of(ES, Set.of("a", "b"));
         secrets.of(ES2, Set.of("b"));
         secrets.of(ES, Set.of("c"));
@@ -48,16 +48,16 @@ class NamedSecretsTest {
     }
 
     @Test
-    void onlyThoseThatNameASecretAreToldOfIt() {
+    void onlyResourcesThatReferenceASecretAreNotified() {
         secrets.of(ES, Set.of("a"));
         secrets.of(ES2, Set.of("a", "b"));
         secrets.of(ELSEWHERE, Set.of("a"));
         watches.add("ns/a", A);
-        assertThat(told).containsExactlyInAnyOrder(ES, ES2);
+        assertThat(notified).containsExactlyInAnyOrder(ES, ES2);
         assertThat(secrets.of(ES2, Set.of("a", "b"))).isEqualTo(Map.of("a", Optional.of(A), "b", Optional.empty()));
-        told.clear();
+        notified.clear();
         secrets.forget(ES);
         watches.delete("ns/a", A);
-        assertThat(told).containsExactly(ES2);
+        assertThat(notified).containsExactly(ES2);
     }
 }

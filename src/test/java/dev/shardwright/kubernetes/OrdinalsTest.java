@@ -14,7 +14,7 @@ class OrdinalsTest {
         assertThat(Ordinals.count("es-data-", Stream.of(names.split(" ", -1)))).contains(count);
     }
 
-    @ParameterizedTest(name = "\"{0}\" is none of them")
+    @ParameterizedTest(name = "\"{0}\" is not counted")
     @ValueSource(strings = {"", "es-data", "es-data-", "es-data-hot-0", "es-data-x", "es-data--1", "es-data-10000"})
     void otherNamesDoNotCount(String name) {
         assertThat(Ordinals.count("es-data-", Stream.of(name))).isEmpty();

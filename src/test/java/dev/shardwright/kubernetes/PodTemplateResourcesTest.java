@@ -42,7 +42,7 @@ class PodTemplateResourcesTest {
                 "{spec: {containers: [{name: elasticsearch, resources: null}]}}",
                 "{spec: {containers: [{name: elasticsearch, resources: {limits: text}}]}}",
             })
-    void withoutThemNothingChanges(String template) {
+    void templateWithoutResourcesIsUnchanged(String template) {
         assertThat(PodTemplateResources.in(map(template))).isEmpty();
         assertThat(PodTemplateResources.removedFrom(map(template))).isEqualTo(map(template));
     }

@@ -28,13 +28,13 @@ class QuantitiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "much", "2GB", "1n", "9999999999999Gi", "999999999999999999999999999999"})
-    void restDoesNotChange(String text) {
+    void otherTextIsUnchanged(String text) {
         assertThat(Quantities.normalized(text)).isEqualTo(text);
     }
 
     @ParameterizedTest
     @CsvSource({"100m, 50m, true", "50m, 0.05, false", "50m, 1, false", "1Gi, 1G, true", "x, 1, false"})
-    void comparesAlsoThousandths(String one, String other, boolean more) {
+    void comparesMilliUnits(String one, String other, boolean more) {
         assertThat(Quantities.isMore(one, other)).isEqualTo(more);
     }
 }

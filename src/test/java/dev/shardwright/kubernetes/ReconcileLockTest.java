@@ -9,28 +9,27 @@ import org.junit.jupiter.api.Test;
 class ReconcileLockTest {
     private static final ResourceID ES = new ResourceID("es", "search");
 
-    private final ReconcileLock passes = new ReconcileLock();
+    private final ReconcileLock lock = new ReconcileLock();
 
     @Test
-    void aPassOverANameThatIsWorkedOnDoesNotBegin() {
-        assertThat(passes.run(ES, () -> passes.run(ES, () -> "second").isEmpty()))
-                .contains(true);
+    void secondReconcileOfTheSameResourceDoesNotStart() {
+        assertThat(lock.run(ES, () -> lock.run(ES, () -> "second").isEmpty())).contains(true);
     }
 
     @Test
-    void otherNamesAreWorkedOnMeanwhile() {
+    void otherResourcesAreNotBlocked() {
         ResourceID elsewhere = new ResourceID("es", "logs");
-        assertThat(passes.run(ES, () -> passes.run(elsewhere, () -> "other").orElseThrow()))
+        assertThat(lock.run(ES, () -> lock.run(elsewhere, () -> "other").orElseThrow()))
                 .contains("other");
     }
 
     @Test
-    void theNextMayBeginHoweverTheLastHasEnded() {
-        passes.run(ES, () -> "good");
-        assertThatThrownBy(() -> passes.run(ES, () -> {
+    void lockIsReleasedAfterSuccessAndFailure() {
+        lock.run(ES, () -> "good");
+        assertThatThrownBy(() -> lock.run(ES, () -> {
                     throw new IllegalStateException("bad");
                 }))
                 .hasMessage("bad");
-        assertThat(passes.run(ES, () -> "next")).contains("next");
+        assertThat(lock.run(ES, () -> "next")).contains("next");
     }
 }

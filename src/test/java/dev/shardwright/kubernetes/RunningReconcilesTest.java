@@ -2,6 +2,7 @@ package dev.shardwright.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.api.ElasticCluster;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
@@ -9,52 +10,49 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class RunningReconcilesTest {
-    private final RunningReconciles passes = new RunningReconciles();
+    private final RunningReconciles reconciles = new RunningReconciles();
 
     @Test
-    void endsAtOnceWhenNoneIsUnderWay() throws InterruptedException {
-        assertThat(passes.awaitEnd(Duration.ofMinutes(1))).isTrue();
+    void returnsImmediatelyWhenNoReconcileRuns() throws InterruptedException {
+        assertThat(reconciles.awaitEnd(Duration.ofMinutes(1))).isTrue();
     }
 
     @Test
-    void waitsForThoseUnderWay() throws InterruptedException {
+    void waitsForRunningReconciles() throws InterruptedException {
         begin();
-        assertThat(passes.none()).isFalse();
-        assertThat(passes.awaitEnd(Duration.ofMillis(20))).isFalse();
+        assertThat(reconciles.none()).isFalse();
+        assertThat(reconciles.awaitEnd(Duration.ofMillis(20))).isFalse();
         end();
-        assertThat(passes.awaitEnd(Duration.ofMinutes(1))).isTrue();
+        assertThat(reconciles.awaitEnd(Duration.ofMinutes(1))).isTrue();
     }
 
-    /** The framework tells the end of a pass over a resource that was gone before it began. */
+    /** The framework also reports the end of a reconcile that never started because its resource was deleted. */
     @Test
-    void anEndWithoutABeginningCountsForNothing() throws InterruptedException {
+    void endWithoutStartIsIgnored() throws InterruptedException {
         Thread other = Thread.ofPlatform().start(this::end);
         other.join();
         begin();
-        assertThat(passes.awaitEnd(Duration.ofMillis(20))).isFalse();
+        assertThat(reconciles.awaitEnd(Duration.ofMillis(20))).isFalse();
     }
 
     @Test
-    void wakesWhenTheLastOneEnds() throws InterruptedException {
-        CountDownLatch begun = new CountDownLatch(1);
-        Thread pass = Thread.ofPlatform().start(() -> {
-            begin();
-            begun.countDown();
-            end();
-        });
-        begun.await();
-        assertThat(passes.awaitEnd(Duration.ofMinutes(1))).isTrue();
-        pass.join();
+    void returnsWhenTheLastReconcileEnds() {
+        begin();
+        FutureTask<Boolean> ended = new FutureTask<>(() -> reconciles.awaitEnd(Duration.ofHours(1)));
+        Thread waiting = Thread.ofPlatform().daemon().start(ended);
+        await().atMost(Duration.ofMinutes(1)).until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+        end();
+        assertThat(ended).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
     }
 
     @Test
-    void whatAnErrorCutsOffIsTriedAgainAsWhatAnExceptionEnded() {
+    void errorIsWrappedInAnExceptionToCauseARetry() {
         Error error = new StackOverflowError();
-        assertThatThrownBy(() -> passes.timeControllerExecution(execution(() -> {
+        assertThatThrownBy(() -> reconciles.timeControllerExecution(execution(() -> {
                     throw error;
                 })))
                 .isInstanceOf(IllegalStateException.class)
@@ -63,16 +61,16 @@ class RunningReconcilesTest {
     }
 
     @Test
-    void whatAPassBringsIsHandedOn() throws Exception {
-        assertThat(passes.timeControllerExecution(execution(() -> "done"))).isEqualTo("done");
+    void resultsAndExceptionsAreUnchanged() throws Exception {
+        assertThat(reconciles.timeControllerExecution(execution(() -> "done"))).isEqualTo("done");
         IllegalArgumentException exception = new IllegalArgumentException();
-        assertThatThrownBy(() -> passes.timeControllerExecution(execution(() -> {
+        assertThatThrownBy(() -> reconciles.timeControllerExecution(execution(() -> {
                     throw exception;
                 })))
                 .isSameAs(exception);
     }
 
-    private static Metrics.ControllerExecution<String> execution(Callable<String> pass) {
+    private static Metrics.ControllerExecution<String> execution(Callable<String> reconcile) {
         return new Metrics.ControllerExecution<>() {
             @Override
             public String name() {
@@ -101,16 +99,16 @@ class RunningReconcilesTest {
 
             @Override
             public String execute() throws Exception {
-                return pass.call();
+                return reconcile.call();
             }
         };
     }
 
     private void begin() {
-        passes.reconciliationExecutionStarted(new ElasticCluster(), Map.of());
+        reconciles.reconciliationExecutionStarted(new ElasticCluster(), Map.of());
     }
 
     private void end() {
-        passes.reconciliationExecutionFinished(new ElasticCluster(), Map.of());
+        reconciles.reconciliationExecutionFinished(new ElasticCluster(), Map.of());
     }
 }

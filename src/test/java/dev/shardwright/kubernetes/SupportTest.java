@@ -28,7 +28,7 @@ class SupportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "8", "8.19", "8.19.x", "v8.19.1", "8.19.21.1", "99999.1.1", " 8.19.1"})
-    void whatIsNoVersionIsNone(String text) {
+    void invalidVersionReturnsEmpty(String text) {
         assertThat(ElasticVersion.parse(text)).isEmpty();
     }
 
@@ -63,7 +63,7 @@ class SupportTest {
         assertThat(Digest.shortOf(Map.of())).hasSize(10);
     }
 
-    /** Tools such as Argo CD and Helm track objects by some labels: an object that has them would be taken for theirs. */
+    /** Argo CD, Helm and similar tools track objects by labels. They would manage any object that has these labels. */
     @Test
     @DisplayName("F1 U10 objects of a Snapshot have the labels that users gave to it, and no others")
     void objectsHaveTheLabelsOfTheirOwner() {
@@ -76,14 +76,14 @@ class SupportTest {
         snapshot.getMetadata()
                 .setLabels(Map.of("argocd.argoproj.io/instance", "x", "applyset.kubernetes.io/part-of", "y"));
         assertThat(Ownership.metadata(snapshot, "s-counts").getLabels())
-                .as("by these, Argo CD and kubectl apply --prune delete objects")
+                .as("Argo CD and kubectl apply --prune delete objects with these labels")
                 .isEmpty();
         snapshot.getMetadata().setLabels(null);
         assertThat(Ownership.metadata(snapshot, "s-counts").getLabels()).isEmpty();
     }
 
     @Test
-    void ownerIsTheResourceItselfAndNotItsNamesake() {
+    void ownerIsIdentifiedByUidNotByName() {
         ElasticCluster cluster = Fixtures.cluster();
         ConfigMap child = new ConfigMapBuilder()
                 .withMetadata(Ownership.metadata(cluster, "x").build())
@@ -91,9 +91,9 @@ class SupportTest {
         assertThat(Ownership.by(cluster, child)).isTrue();
         assertThat(Ownership.orphaned(cluster, child)).isFalse();
 
-        ElasticCluster namesake = Fixtures.cluster();
-        namesake.getMetadata().setUid("another");
-        assertThat(Ownership.by(namesake, child)).isFalse();
+        ElasticCluster sameName = Fixtures.cluster();
+        sameName.getMetadata().setUid("another");
+        assertThat(Ownership.by(sameName, child)).isFalse();
 
         child.getMetadata().setOwnerReferences(List.of());
         assertThat(Ownership.orphaned(cluster, child)).isTrue();

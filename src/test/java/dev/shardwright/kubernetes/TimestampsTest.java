@@ -18,15 +18,15 @@ class TimestampsTest {
         assertThat(Timestamps.parse(text)).contains(NOON);
     }
 
-    @ParameterizedTest(name = "\"{0}\" is none")
+    @ParameterizedTest(name = "\"{0}\" is invalid")
     @NullSource
     @ValueSource(strings = {"", "noon", "2026-05-01", "1777636800", "2026-13-01T12:00:00Z"})
-    void anythingElseIsNone(String text) {
+    void invalidTextReturnsEmpty(String text) {
         assertThat(Timestamps.parse(text)).isEmpty();
     }
 
     @Test
-    void objectsTellWhenTheyWereMade() {
+    void readsTheCreationTimestamp() {
         assertThat(Timestamps.created(new PodBuilder()
                         .withNewMetadata()
                         .withCreationTimestamp("2026-05-01T12:00:00Z")

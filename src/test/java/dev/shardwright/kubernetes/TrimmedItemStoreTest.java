@@ -22,7 +22,7 @@ class TrimmedItemStoreTest {
     }
 
     @Test
-    void keepsAllButTheRecordOfWriters() {
+    void removesOnlyManagedFields() {
         TrimmedItemStore<Secret> store = new TrimmedItemStore<>();
         Secret object = secret();
         assertThat(store.put(store.getKey(object), object)).isNull();
@@ -34,15 +34,15 @@ class TrimmedItemStoreTest {
     }
 
     @Test
-    void takesAwayWhatTheDietSays() {
+    void appliesTheTrimmer() {
         TrimmedItemStore<Secret> store = new TrimmedItemStore<>(s -> s.setData(null));
         store.put("search/es-ca", secret());
         assertThat(store.get("search/es-ca").getData()).isNull();
     }
 
-    /** The informer tells an update from an addition by what was there. */
+    /** The informer uses the previous object to distinguish an update from an addition. */
     @Test
-    void givesWhatWasThereBefore() {
+    void putReturnsThePreviousObject() {
         TrimmedItemStore<Secret> store = new TrimmedItemStore<>();
         Secret first = secret();
         store.put("search/es-ca", first);

@@ -34,7 +34,7 @@ class UnknownFieldsTest {
     }
 
     @Test
-    void anObjectSaysTheSameAfterwards() {
+    void contentIsUnchanged() {
         Pod pod = Serialization.unmarshal(POD, Pod.class);
         UnknownFields.share(pod);
         assertThat(pod).isEqualTo(Serialization.unmarshal(POD, Pod.class));
@@ -45,7 +45,7 @@ class UnknownFieldsTest {
     }
 
     @Test
-    void whatTheModelDoesNotKnowStays() {
+    void unknownFieldsAreKept() {
         Pod pod = Serialization.unmarshal(POD, Pod.class);
         pod.getSpec().setAdditionalProperty("newInKubernetes", true);
         UnknownFields.share(pod);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.fakes.SimulatedOperator.Fate;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -41,28 +41,28 @@ class LifecycleDisturbanceTest {
     /** P3 */
     @ParameterizedTest
     @EnumSource(
-            value = Fate.class,
+            value = RequestOutcome.class,
             names = {"KilledBefore", "KilledAfter", "LostBefore", "LostAfter"})
-    void nothingIsDoneTwiceAndNothingIsSkipped(Fate fate) {
+    void nothingIsDoneTwiceAndNothingIsSkipped(RequestOutcome outcome) {
         int last = Integer.MAX_VALUE;
-        for (int victim = 1; victim <= last; victim++) {
+        for (int requestNumber = 1; requestNumber <= last; requestNumber++) {
             LifecycleWorld world = world();
             int[] sent = {0};
-            int disturbed = victim;
-            Function<Receiver, Fate> others = world.operator.fates;
-            world.operator.fates = receiver -> {
+            int disturbed = requestNumber;
+            Function<Receiver, RequestOutcome> others = world.operator.outcomes;
+            world.operator.outcomes = receiver -> {
                 if (++sent[0] != disturbed) {
                     return others.apply(receiver);
                 }
-                if (fate.name().startsWith("Killed")) {
+                if (outcome.name().startsWith("Killed")) {
                     world.operator.kill();
                 }
-                return fate;
+                return outcome;
             };
 
-            world.pass(LONG);
+            world.runFor(LONG);
 
-            String request = fate + " at request " + victim;
+            String request = outcome + " at request " + requestNumber;
             assertThat(world.cluster.indices.keySet())
                     .as(request)
                     .containsExactlyInAnyOrder("app-2026.04.28", "app-2026.02.01");
@@ -80,12 +80,12 @@ class LifecycleDisturbanceTest {
             assertThat(world.status().deletions()).as(request).isEqualTo(2);
             assertThat(world.events).as(request).hasSize(2);
             assertThat(world.status().current()).as(request).isNull();
-            last = sent[0] < victim ? 0 : last;
+            last = sent[0] < requestNumber ? 0 : last;
         }
     }
 
-    /** Without one of these answers, it is not known whether the index may be deleted. */
-    private static final List<String> QUESTIONS = List.of(
+    /** If one of these requests fails, the operator cannot know whether it may delete the index. */
+    private static final List<String> REQUIRED_REQUESTS = List.of(
             "indices",
             "dataStreams",
             "aliases",
@@ -100,23 +100,23 @@ class LifecycleDisturbanceTest {
             "snapshot",
             "blockWrites");
 
-    static Stream<Arguments> silences() {
-        return QUESTIONS.stream()
-                .flatMap(question -> Stream.of(FailureKind.values()).map(problem -> Arguments.of(question, problem)));
+    static Stream<Arguments> failedRequests() {
+        return REQUIRED_REQUESTS.stream()
+                .flatMap(request -> Stream.of(FailureKind.values()).map(problem -> Arguments.of(request, problem)));
     }
 
     @ParameterizedTest
-    @MethodSource("silences")
-    void nothingIsDeletedWithoutAnAnswer(String question, FailureKind problem) {
+    @MethodSource("failedRequests")
+    void nothingIsDeletedWithoutAnAnswer(String request, FailureKind problem) {
         LifecycleWorld world = world();
         Set<String> asked = new TreeSet<>();
         world.operator.problems = List.of(problem);
-        world.operator.lose(question);
-        world.operator.before(question, () -> asked.add(question));
+        world.operator.lose(request);
+        world.operator.before(request, () -> asked.add(request));
 
-        world.pass(Duration.ofMinutes(70)); // changes that failed are tried again after ten minutes, or an hour
+        world.runFor(Duration.ofMinutes(70)); // changes that failed are tried again after ten minutes, or an hour
 
-        assertThat(asked).containsExactly(question);
+        assertThat(asked).containsExactly(request);
         assertThat(world.cluster.indices).hasSize(4);
         assertThat(world.ready()).isNotEmpty();
     }
@@ -127,20 +127,20 @@ class LifecycleDisturbanceTest {
         world.add("app-2024.02.01", 5);
         world.takeSnapshot();
         Set<String> sent = new TreeSet<>();
-        Function<Receiver, Fate> others = world.operator.fates;
-        world.operator.fates = receiver -> {
+        Function<Receiver, RequestOutcome> others = world.operator.outcomes;
+        world.operator.outcomes = receiver -> {
             if (receiver == Receiver.Elasticsearch && !world.operator.request.equals("deleteIndex")) {
                 sent.add(world.operator.request);
             }
             return others.apply(receiver);
         };
-        world.pass(LONG);
+        world.runFor(LONG);
 
         assertThat(world.cluster.indices).isEmpty();
-        assertThat(sent).containsExactlyInAnyOrderElementsOf(QUESTIONS);
+        assertThat(sent).containsExactlyInAnyOrderElementsOf(REQUIRED_REQUESTS);
     }
 
-    /** The request arrives after the operator has looked whether the index still exists. */
+    /** The delete request arrives after the operator has checked whether the index still exists. */
     @Test
     void aDeletionThatArrivesLateIsReported() {
         LifecycleWorld world = new LifecycleWorld(LifecycleWorld.ALL_RULES);
@@ -154,7 +154,7 @@ class LifecycleDisturbanceTest {
                 world.operator.kill();
             }
         });
-        world.pass(LONG);
+        world.runFor(LONG);
 
         assertThat(world.status().deleted()).extracting(DeletedIndex::index).containsExactly(index.name);
         assertThat(world.events).hasSize(1);

@@ -42,7 +42,7 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void anAliasWritesToItsOnlyIndexUnlessItSaysOtherwise() {
+    void anAliasWritesToItsOnlyIndexUnlessIsWriteIndexIsFalse() {
         AliasInfo only = new AliasInfo("x", "a", Optional.empty());
         AliasInfo other = new AliasInfo("x", "b", Optional.empty());
         assertThat(WriteIndexRule.writer("a", facts(List.of(), List.of(only), Map.of())))
@@ -104,7 +104,7 @@ class LifecycleRulesTest {
         "YELLOW, false, 0, 1, 0, moving",
         "YELLOW, false, 0, 0, 1, moving"
     })
-    void indicesAreChangedOnlyInACalmCluster(
+    void indicesAreChangedOnlyInAStableCluster(
             ClusterHealth.Status status, boolean timedOut, int relocating, int initializing, int delayed, String why) {
         ClusterHealth health =
                 new ClusterHealth("es", status, timedOut, 1, 1, 1, relocating, initializing, delayed, delayed, 0);
@@ -118,14 +118,14 @@ class LifecycleRulesTest {
     @ParameterizedTest
     @CsvSource({"500, 100, true", "250, 100, true", "249, 100, false", "250, 101, false", "0, 0, false"})
     void aMergeNeedsSpaceBelowTheLowWatermark(long available, long size, boolean fits) {
-        ClusterCapacity room = new ClusterCapacity(
+        ClusterCapacity capacity = new ClusterCapacity(
                 List.of(new NodeDisk("n1", 1000, 1000), new NodeDisk("n2", 1000, available)),
                 new ClusterCapacity.Watermark.Free(100),
                 new ClusterCapacity.Watermark.None(),
                 1000,
                 1,
                 "all");
-        assertThat(ClusterRule.fullDisk(room, new IndexSegments("a", 1, 9, size))
+        assertThat(ClusterRule.fullDisk(capacity, new IndexSegments("a", 1, 9, size))
                         .isEmpty())
                 .isEqualTo(fits);
     }

@@ -18,17 +18,17 @@ class LifecycleSimulationTest {
     private static final long FIRST = Long.getLong("lifecycle.first", 1);
 
     @Test
-    void whateverHappensOnlySavedIndicesAreDeletedAndEachIsReportedOnce() {
-        Set<String> ends = new TreeSet<>();
+    void onlySavedIndicesAreDeletedAndEachIsReportedOnce() {
+        Set<String> outcomes = new TreeSet<>();
         for (long seed = FIRST; seed < FIRST + STORIES; seed++) {
             try {
-                ends.addAll(new LifecycleStory(seed).tell());
+                outcomes.addAll(new LifecycleStory(seed).simulate());
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("story " + seed + ": " + e.getMessage(), e);
             }
         }
         if (Stories.ALL) {
-            assertThat(ends).contains("deleted", "Managing", "DryRun", "PolicyConflict", "DeletionBlocked");
+            assertThat(outcomes).contains("deleted", "Managing", "DryRun", "PolicyConflict", "DeletionBlocked");
         }
     }
 }

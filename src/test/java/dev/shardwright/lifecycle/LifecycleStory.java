@@ -24,15 +24,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Three hours of an IndexLifecycle with faults, kills, other clients and changes of the spec, then six quiet hours. The
- * guarantees are checked at each change of an index.
+ * Three hours of an IndexLifecycle with faults, operator kills, other clients and changes of the spec, then six hours
+ * without faults. The guarantees are checked at each change of an index.
  */
 final class LifecycleStory extends LifecycleWorld {
     private static final Duration TROUBLE = Duration.ofHours(3);
     private static final Duration QUIET = Duration.ofHours(6);
 
-    private final Random chance = operator.chance;
-    private final Set<String> ends = new TreeSet<>();
+    private final Random random = operator.random;
+    private final Set<String> outcomes = new TreeSet<>();
     private final Set<String> deletedByOperator = new HashSet<>();
     private final Set<String> deletedByOthers = new HashSet<>();
 
@@ -44,15 +44,15 @@ final class LifecycleStory extends LifecycleWorld {
         super(cluster, seed, spec(new Random(seed), false));
         cluster.story = this;
         storesJson = false;
-        operator.faults = chance.nextInt(10) / 100.0;
-        operator.slowest = 100;
+        operator.faults = random.nextInt(10) / 100.0;
+        operator.maxLatencyMillis = 100;
         operator.isLate = true;
-        for (int i = 3 + chance.nextInt(10); i > 0; i--) {
+        for (int i = 3 + random.nextInt(10); i > 0; i--) {
             add();
         }
     }
 
-    private static String spec(Random chance, boolean isCalm) {
+    private static String spec(Random random, boolean isCalm) {
         return """
                 clusterRef: {name: es}
                 indices: ["app-*", "-app-audit*"]
@@ -60,22 +60,22 @@ final class LifecycleStory extends LifecycleWorld {
                 requireSnapshot: {scheduleName: nightly}
                 dryRun: %s
                 """.formatted(
-                        1 + chance.nextInt(3), chance.nextBoolean() ? "1y" : "60d", !isCalm && chance.nextInt(5) == 0);
+                        1 + random.nextInt(3), random.nextBoolean() ? "1y" : "60d", !isCalm && random.nextInt(5) == 0);
     }
 
     private void add() {
         String date = instant()
-                .minus(Duration.ofDays(chance.nextInt(500)))
+                .minus(Duration.ofDays(random.nextInt(500)))
                 .atZone(ZoneOffset.UTC)
                 .toLocalDate()
                 .toString()
                 .replace("-", ".");
-        String name = (chance.nextInt(6) == 0 ? "app-audit-" : "app-") + date;
+        String name = (random.nextInt(6) == 0 ? "app-audit-" : "app-") + date;
         if (cluster.indices.containsKey(name)) {
             return;
         }
-        FakeIndex index = add(name, chance.nextInt(5));
-        switch (chance.nextInt(10)) {
+        FakeIndex index = add(name, random.nextInt(5));
+        switch (random.nextInt(10)) {
             case 0 ->
                 index.aliases.put(
                         "app", cluster.indices.values().stream().noneMatch(other -> other.aliases.containsValue(true)));
@@ -91,35 +91,35 @@ final class LifecycleStory extends LifecycleWorld {
         }
     }
 
-    /** Returns what has happened. Fails if something is not as it must be. */
-    Set<String> tell() {
-        for (int i = 20 + chance.nextInt(60); i > 0; i--) {
-            clock.after(chance.nextInt((int) TROUBLE.toMillis()), this::accident);
+    /** Runs the story and returns the outcomes that occurred. Fails if a guarantee is violated. */
+    Set<String> simulate() {
+        for (int i = 20 + random.nextInt(60); i > 0; i--) {
+            clock.after(random.nextInt((int) TROUBLE.toMillis()), this::disturb);
         }
         for (int hour = 1; hour < 9; hour++) {
             clock.after(Duration.ofHours(hour), this::takeSnapshot);
         }
-        pass(TROUBLE);
+        runFor(TROUBLE);
         operator.faults = 0;
         changing = Optional.empty();
         cluster.health = new FakeElasticsearch().health;
-        edit(spec(chance, true));
-        pass(QUIET);
-        judge();
-        return ends;
+        edit(spec(random, true));
+        runFor(QUIET);
+        checkEndState();
+        return outcomes;
     }
 
-    private void accident() {
+    private void disturb() {
         List<FakeIndex> all = List.copyOf(cluster.indices.values());
-        FakeIndex any = all.isEmpty() ? null : all.get(chance.nextInt(all.size()));
-        switch (chance.nextInt(10)) {
+        FakeIndex any = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
+        switch (random.nextInt(10)) {
             case 0, 1 -> operator.kill();
-            case 2 -> edit(spec(chance, false));
+            case 2 -> edit(spec(random, false));
             case 3 -> add();
             case 4 -> changing = changing.isPresent() ? Optional.empty() : Optional.of("a node restarts");
             case 5 ->
                 cluster.health = new ClusterHealth(
-                        "es", ClusterHealth.Status.YELLOW, false, 2, 2, 10, 0, chance.nextInt(2), 0, 0, 0);
+                        "es", ClusterHealth.Status.YELLOW, false, 2, 2, 10, 0, random.nextInt(2), 0, 0, 0);
             case 6 -> {
                 if (any != null) {
                     cluster.indices.remove(any.name);
@@ -129,7 +129,7 @@ final class LifecycleStory extends LifecycleWorld {
             case 7 -> takeSnapshot();
             default -> {
                 if (any != null && any.isWritable()) {
-                    any.write("w" + chance.nextInt(9), "x");
+                    any.write("w" + random.nextInt(9), "x");
                 }
             }
         }
@@ -180,7 +180,7 @@ final class LifecycleStory extends LifecycleWorld {
         Instant day = Instant.parse(index.name.substring(4).replace(".", "-") + "T00:00:00Z");
         assertThat(Duration.between(day, instant())).isGreaterThan(Duration.ofDays(61));
         IndexStep step = status().current();
-        assertThat(step).as("the status has it before").isNotNull();
+        assertThat(step).as("the status records the deletion first").isNotNull();
         assertThat(step.uuid()).isEqualTo(index.uuid);
         FakeSnapshot snapshot = cluster.snapshots.get(step.snapshot());
         assertThat(snapshot.indices.get(index.name).documents)
@@ -192,30 +192,32 @@ final class LifecycleStory extends LifecycleWorld {
 
     @Override
     protected void afterWrite(IndexLifecycle before) {
-        ends.add(status().conditions().getFirst().getReason());
+        outcomes.add(status().conditions().getFirst().getReason());
     }
 
     /** In the end, the rules are applied to all indices, and each deletion was reported once. */
-    private void judge() {
+    private void checkEndState() {
         Set<String> reported = new HashSet<>(events.keySet());
         assertThat(reported).as("each deletion is an event").containsAll(deletedByOperator);
         reported.removeAll(deletedByOperator);
-        assertThat(deletedByOthers).as("others deleted it at the same moment").containsAll(reported);
+        assertThat(deletedByOthers)
+                .as("another client deleted it at the same moment")
+                .containsAll(reported);
         assertThat(status().deletions()).isEqualTo(events.size());
         assertThat(status().current()).isNull();
         ParsedSpec parsed = ParsedSpec.of(resource.getSpec());
         cluster.indices.values().stream().filter(this::isManaged).forEach(index -> {
             Instant since = parsed.names().orElseThrow().end(index.name).orElseThrow();
             String what = index.name + " " + status() + " " + resource.getSpec();
-            assertThat(isOver(since, parsed.deleteAfter())).as(what).isFalse();
+            assertThat(hasReachedAge(since, parsed.deleteAfter())).as(what).isFalse();
             if (index.open) {
-                assertThat(isOver(since, parsed.closeAfter())).as(what).isFalse();
-                assertThat(isOver(since, parsed.optimizeAfter()) && index.segments > 1)
+                assertThat(hasReachedAge(since, parsed.closeAfter())).as(what).isFalse();
+                assertThat(hasReachedAge(since, parsed.optimizeAfter()) && index.segments > 1)
                         .as(what)
                         .isFalse();
             }
         });
-        ends.addAll(deletedByOperator.isEmpty() ? Set.of() : Set.of("deleted"));
+        outcomes.addAll(deletedByOperator.isEmpty() ? Set.of() : Set.of("deleted"));
     }
 
     private boolean isManaged(FakeIndex index) {
@@ -226,8 +228,8 @@ final class LifecycleStory extends LifecycleWorld {
                 && cluster.streams.stream().noneMatch(s -> s.indices().contains(index.name));
     }
 
-    /** Whether the index had this age already when the quiet hours began. */
-    private boolean isOver(Instant since, Optional<TemporalAmount> age) {
+    /** Whether the index already had this age when the period without faults began. */
+    private boolean hasReachedAge(Instant since, Optional<TemporalAmount> age) {
         return ParsedSpec.after(since, age.orElseThrow()).isBefore(instant().minus(QUIET));
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens to indices whose names have dates in the past. */
+/** Tests the workflow with indices whose names have dates in the past. */
 class LifecycleWorkflowTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -28,7 +28,7 @@ class LifecycleWorkflowTest {
         world.add("other-2024.02.01", 5);
         world.takeSnapshot();
 
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.cluster.changes)
                 .containsExactly(
@@ -53,40 +53,40 @@ class LifecycleWorkflowTest {
     @Test
     void writesNothingWhileNothingIsDue() {
         world.add("app-2026.05.01", 3);
-        world.pass(HOUR.multipliedBy(20));
+        world.runFor(HOUR.multipliedBy(20));
 
         assertThat(world.written).hasSize(1);
-        assertThat(world.operator.requests).as("some requests an hour").isLessThan(20 * 7);
+        assertThat(world.operator.requests).as("only a few requests per hour").isLessThan(20 * 7);
     }
 
     /** P4 */
     @Test
     void deletesNothingThatIsNotInTheSnapshot() {
         FakeIndex old = world.add("app-2024.02.01", 5);
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(world.kept(old.name)).startsWith("NotInSnapshot: SnapshotSchedule nightly has no successful");
         assertThat(world.ready()).startsWith("False DeletionBlocked: these indices are not deleted: app-2024.02.01.");
 
         world.cluster.indices.clear();
         world.takeSnapshot();
         world.cluster.add(old);
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(world.kept(old.name)).isEqualTo("NotInSnapshot: Snapshot nightly-1 does not contain it");
 
         world.takeSnapshot();
         old.write("later", "x");
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(world.kept(old.name)).isEqualTo("AwaitsSnapshot: it has 6 documents, and Snapshot nightly-2 has 5");
 
         world.takeSnapshot();
         old.write("later", "y");
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(world.kept(old.name))
                 .isEqualTo("AwaitsSnapshot: its documents have changed since Snapshot nightly-3");
         assertThat(world.cluster.indices).containsKey(old.name);
 
         world.takeSnapshot();
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(world.cluster.indices).isEmpty();
         assertThat(world.status().deleted().getFirst().snapshot()).isEqualTo("nightly-4");
     }
@@ -96,7 +96,7 @@ class LifecycleWorkflowTest {
         world.add("app-2024.02.01", 5);
         world.takeSnapshot();
         world.cluster.snapshots.clear();
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.kept("app-2024.02.01")).contains("has no complete copy of it");
     }
@@ -106,12 +106,12 @@ class LifecycleWorkflowTest {
         FakeIndex old = world.add("app-2024.02.01", 5);
         old.open = false;
         world.takeSnapshot();
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(old.open).isTrue();
         assertThat(world.kept(old.name)).startsWith("AwaitsSnapshot: its documents were not counted");
 
         world.takeSnapshot();
-        world.pass(HOUR);
+        world.runFor(HOUR);
         assertThat(world.cluster.changes)
                 .containsExactly("opens " + old.name, "blocks " + old.name, "deletes index " + old.name);
     }
@@ -125,19 +125,19 @@ class LifecycleWorkflowTest {
                 allowDeletionWithoutSnapshot: true
                 """);
         world.add("app-2024.02.01", 5).open = false;
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.cluster.changes).containsExactly("deletes index app-2024.02.01");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"dryRun", "paused"})
-    void changesNothingIfTheUserSaysSo(String field) {
+    void changesNothingInADryRunOrWhenPaused(String field) {
         world.edit(LifecycleWorld.ALL_RULES + field + ": true\n");
         world.add("app-2026.04.28", 3);
         world.add("app-2024.02.01", 5);
         world.takeSnapshot();
-        world.pass(HOUR.multipliedBy(3));
+        world.runFor(HOUR.multipliedBy(3));
 
         assertThat(world.cluster.changes).isEmpty();
         assertThat(world.next())
@@ -157,7 +157,7 @@ class LifecycleWorkflowTest {
         world.add("app-2024.02.02", 5).policy = Optional.of("hot-warm");
         world.add("app-2024.02.03", 5);
         world.takeSnapshot();
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.kept("app-2024.02.01")).contains("policy logs of Elasticsearch (ILM)");
         assertThat(world.kept("app-2024.02.02")).contains("policy hot-warm of OpenSearch (ISM)");
@@ -175,7 +175,7 @@ class LifecycleWorkflowTest {
         world.cluster.streams.add(new DataStreamInfo(
                 "app-web", List.of(".ds-app-web-2024.02.01-000001", ".ds-app-web-2024.02.02-000002")));
         world.takeSnapshot();
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.cluster.changes).isEmpty();
         assertThat(world.kept("app-2024.02.01")).isEqualTo("WriteIndex: the alias app writes to it");
@@ -190,23 +190,23 @@ class LifecycleWorkflowTest {
         world.edit(LifecycleWorld.ALL_RULES + "quietHours: {start: '22:00', end: '05:00', timeZone: Europe/Berlin}\n");
         world.add("app-2024.02.01", 5);
         world.takeSnapshot();
-        world.pass(Duration.ofMinutes(7 * 60 + 59));
+        world.runFor(Duration.ofMinutes(7 * 60 + 59));
         assertThat(world.cluster.changes).isEmpty();
         assertThat(world.ready()).contains("waits: the quiet hours begin at 2026-05-01T20:00:00Z");
 
-        world.pass(Duration.ofMinutes(2));
+        world.runFor(Duration.ofMinutes(2));
         assertThat(world.cluster.indices).isEmpty();
     }
 
     @Test
     void aMergeThatTakesLongIsNotStartedAgain() {
-        world.cluster.mergesTake = Duration.ofHours(5);
+        world.cluster.mergeDuration = Duration.ofHours(5);
         world.add("app-2026.04.28", 3);
         world.add("app-2026.04.27", 3);
-        world.pass(HOUR.multipliedBy(4));
+        world.runFor(HOUR.multipliedBy(4));
         assertThat(world.status().current().action()).isEqualTo("Optimize");
         world.operator.kill();
-        world.pass(HOUR.multipliedBy(9));
+        world.runFor(HOUR.multipliedBy(9));
 
         assertThat(world.cluster.changes)
                 .containsExactly(
@@ -220,19 +220,19 @@ class LifecycleWorkflowTest {
 
     /** Between the plan and the deletion, an alias gets the index as its write index. */
     @Test
-    void looksAgainImmediatelyBeforeADeletion() {
+    void checksAgainImmediatelyBeforeADeletion() {
         FakeIndex old = world.add("app-2024.02.01", 5);
         world.takeSnapshot();
         world.operator.before("count", () -> old.aliases.put("app", true));
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.cluster.indices).containsKey(old.name);
         assertThat(world.kept(old.name)).startsWith("WriteIndex");
     }
 
-    /** The same with a rollover, after which the index is young. */
+    /** Between the plan and the deletion, the index is rolled over. This resets its age. */
     @Test
-    void anIndexThatIsRolledOverIsYoungAgain() {
+    void aRolloverResetsTheAgeOfAnIndex() {
         world.edit("""
                 clusterRef: {name: es}
                 indices: [app-*]
@@ -242,14 +242,14 @@ class LifecycleWorkflowTest {
                 """);
         FakeIndex old = world.add("app-2024.02.01", 5);
         world.operator.before("isMerging", () -> old.rollover = Optional.of(world.instant()));
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.cluster.indices).containsKey(old.name);
         assertThat(world.next()).containsExactly("Delete app-2024.02.01 2027-05-01T12:00:00Z");
     }
 
     @Test
-    void aRefusedChangeDelaysNoOther() {
+    void doesNotOptimizeWhenTheDiskIsNearlyFull() {
         world.edit("""
                 clusterRef: {name: es}
                 indices: [app-*]
@@ -257,7 +257,7 @@ class LifecycleWorkflowTest {
                 """);
         world.cluster.disk = new NodeDisk("n1", 1L << 40, 1L << 20);
         world.add("app-2026.04.28", 3);
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.cluster.changes).isEmpty();
         assertThat(world.kept("app-2026.04.28"))
@@ -265,14 +265,14 @@ class LifecycleWorkflowTest {
     }
 
     @Test
-    void saysWhichFieldIsNotValid() {
+    void reportsWhichFieldIsNotValid() {
         world.edit("""
                 clusterRef: {name: es}
                 indices: [app-*]
                 age: {pattern: jj}
                 rules: {optimizeAfter: 40d, closeAfter: 30d}
                 """);
-        world.pass(HOUR);
+        world.runFor(HOUR);
 
         assertThat(world.ready())
                 .startsWith("False InvalidSpec: spec.rules.optimizeAfter must be shorter than closeAfter;"

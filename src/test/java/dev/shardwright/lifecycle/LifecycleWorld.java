@@ -49,7 +49,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
             "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 
     final FakeElasticsearch cluster;
-    /** Messages of events by the UUID of the index: a second one with the same UUID is not written. */
+    /** The deletion events by index UUID. A second event with the same UUID is not written. */
     final Map<String, DeletedIndex> events = new TreeMap<>();
 
     Optional<String> changing = Optional.empty();
@@ -110,7 +110,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
                 """.formatted(name), Snapshot.class);
         Map<String, IndexCount> counts = new TreeMap<>();
         cluster.indices.values().forEach(index -> counts.put(index.name, count(index)));
-        cluster.snapshotsTake = Duration.ZERO;
+        cluster.snapshotDuration = Duration.ZERO;
         cluster.take(
                 name,
                 new NewSnapshot(
@@ -132,7 +132,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     }
 
     /** Runs the workflow for some time. */
-    final void pass(Duration time) {
+    final void runFor(Duration time) {
         end = instant().plus(time);
         while (instant().isBefore(end)) {
             if (operator.isAlive()) {
@@ -144,7 +144,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     }
 
     private TargetClusters clusters() {
-        DataApi connection = operator.reach(cluster);
+        DataApi connection = operator.clientFor(cluster);
         return new TargetClusters(where -> connection);
     }
 

@@ -17,11 +17,11 @@ class HeapTrimTest {
     }
 
     @Test
-    void collectsOnceWhatTheStartLeft() {
+    void collectsOnceAfterTheStart() {
         trim.check();
         assertThat(collections).isOne();
         trim.check();
-        assertThat(collections).as("and not again").isOne();
+        assertThat(collections).as("no second collection").isOne();
     }
 
     @Test
@@ -29,14 +29,16 @@ class HeapTrimTest {
         trim.check();
         committed = 65 * MEBI;
         trim.check();
-        assertThat(collections).as("by less than a tenth and a bit").isOne();
+        assertThat(collections)
+                .as("the heap grew by less than 10 % plus 12 MiB")
+                .isOne();
         committed = 70 * MEBI;
         trim.check();
         assertThat(collections).isEqualTo(2);
     }
 
     @Test
-    void leavesAHeapAloneThatIsFullOfWhatIsNeeded() {
+    void doesNotCollectAgainWhenTheHeapDoesNotShrink() {
         HeapTrim full = new HeapTrim(() -> 300 * MEBI, () -> collections++);
         full.check();
         full.check();

@@ -25,7 +25,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aRefusalEndsTheStart() {
+    void startFailsWhenAccessIsForbidden() {
         KubernetesClientException refusal =
                 new KubernetesClientException("leases is forbidden", HttpURLConnection.HTTP_FORBIDDEN, null);
         assertThatThrownBy(() -> Leadership.untilAnswered(

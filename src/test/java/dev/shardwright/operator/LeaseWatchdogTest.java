@@ -10,73 +10,73 @@ import org.junit.jupiter.api.Test;
 class LeaseWatchdogTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private Duration passed = Duration.ZERO;
-    private Duration setBy = Duration.ZERO;
+    private Duration elapsed = Duration.ZERO;
+    private Duration clockOffset = Duration.ZERO;
     private Optional<Instant> renewed = Optional.of(START);
     private boolean refused;
     private boolean hangs;
     private Duration answersAfter = Duration.ZERO;
-    private int looks;
-    private int ends;
+    private int reads;
+    private int exits;
     private final LeaseWatchdog watchdog =
-            new LeaseWatchdog(this::now, () -> passed.toNanos(), this::read, this::run, () -> ends++);
+            new LeaseWatchdog(this::now, () -> elapsed.toNanos(), this::read, this::run, () -> exits++);
 
     private Instant now() {
-        return START.plus(passed).plus(setBy);
+        return START.plus(elapsed).plus(clockOffset);
     }
 
     private Optional<Instant> read() {
-        looks++;
-        passed = passed.plus(answersAfter);
+        reads++;
+        elapsed = elapsed.plus(answersAfter);
         if (refused) {
             throw new IllegalStateException("503");
         }
         return renewed;
     }
 
-    private void run(Runnable look) {
+    private void run(Runnable task) {
         if (!hangs) {
-            look.run();
+            task.run();
         }
     }
 
     @Test
-    void leavesAnOperatorAloneThatRenews() {
+    void doesNotExitWhileTheLeaseIsRenewed() {
         for (int second = 1; second <= 60; second++) {
             renew();
             seconds(1);
         }
-        assertThat(ends).isZero();
-        assertThat(looks).as("one every three seconds").isEqualTo(20);
+        assertThat(exits).isZero();
+        assertThat(reads).as("one read every three seconds").isEqualTo(20);
     }
 
     @Test
-    void endsOneWhoseLeaseIsNotRenewedAnyMoreBeforeItIsOld() {
+    void exitsBeforeAnUnrenewedLeaseExpires() {
         seconds(12);
-        assertThat(ends).isZero();
+        assertThat(exits).isZero();
         seconds(1);
-        assertThat(ends).isOne();
+        assertThat(exits).isOne();
     }
 
-    /** An unknown is no yes. */
+    /** A lease that cannot be read counts as not renewed. */
     @Test
-    void endsOneThatCannotReadItsLease() {
+    void exitsWhenTheLeaseCannotBeRead() {
         refused = true;
         renew();
         seconds(13);
-        assertThat(ends).isOne();
+        assertThat(exits).isOne();
     }
 
     @Test
-    void endsOneWhoseLeaseIsSomebodyElses() {
+    void exitsWhenAnotherReplicaHoldsTheLease() {
         renewed = Optional.empty();
         seconds(13);
-        assertThat(ends).isOne();
+        assertThat(exits).isOne();
     }
 
-    /** A connection that is dead does not say that the lease is. */
+    /** A connection that hangs does not mean that the lease has expired. */
     @Test
-    void looksAgainWhenALookHangs() {
+    void readsAgainWhenAReadHangs() {
         hangs = true;
         seconds(10);
         hangs = false;
@@ -84,56 +84,56 @@ class LeaseWatchdogTest {
         seconds(1);
         renew();
         seconds(9);
-        assertThat(ends).isZero();
+        assertThat(exits).isZero();
     }
 
     @Test
-    void looksEachSecondWhenItIsWorried() {
+    void readsEverySecondWhenTheRenewalIsOverdue() {
         seconds(6);
-        assertThat(looks).isEqualTo(2);
+        assertThat(reads).isEqualTo(2);
         seconds(4);
-        assertThat(looks).isEqualTo(6);
+        assertThat(reads).isEqualTo(6);
     }
 
     @Test
-    void anAnswerThatTakesLongIsAsOldAsItsQuestion() {
-        setBy = Duration.ofHours(-1);
+    void ageOfASlowResponseCountsFromTheRequest() {
+        clockOffset = Duration.ofHours(-1);
         renewed = Optional.of(START.plusMillis(1));
         answersAfter = Duration.ofSeconds(11);
         seconds(1);
         answersAfter = Duration.ZERO;
         seconds(1);
-        assertThat(ends).isZero();
+        assertThat(exits).isZero();
         seconds(1);
-        assertThat(ends).isOne();
+        assertThat(exits).isOne();
     }
 
     @Test
-    void aClockSetBackMakesNoLeaseYounger() {
-        setBy = Duration.ofHours(-1);
+    void clockSetBackDoesNotExtendTheLease() {
+        clockOffset = Duration.ofHours(-1);
         seconds(12);
-        assertThat(ends).isZero();
+        assertThat(exits).isZero();
         seconds(1);
-        assertThat(ends).isOne();
+        assertThat(exits).isOne();
     }
 
     @Test
-    void oneThatRenewsSurvivesAClockSetBack() {
+    void doesNotExitWhenTheClockIsSetBackAndTheLeaseIsRenewed() {
         seconds(3);
-        setBy = Duration.ofHours(-1);
+        clockOffset = Duration.ofHours(-1);
         for (int second = 0; second < 30; second++) {
             renew();
             seconds(1);
         }
-        assertThat(ends).isZero();
+        assertThat(exits).isZero();
     }
 
-    /** While a machine sleeps, only the clock on the wall goes on. */
+    /** While a machine is suspended, only the wall clock advances. */
     @Test
-    void endsOneThatHasSlept() {
-        setBy = Duration.ofMinutes(1);
+    void exitsAfterTheMachineWasSuspended() {
+        clockOffset = Duration.ofMinutes(1);
         seconds(1);
-        assertThat(ends).isOne();
+        assertThat(exits).isOne();
     }
 
     private void renew() {
@@ -142,7 +142,7 @@ class LeaseWatchdogTest {
 
     private void seconds(int seconds) {
         for (int i = 0; i < seconds; i++) {
-            passed = passed.plusSeconds(1);
+            elapsed = elapsed.plusSeconds(1);
             watchdog.tick();
         }
     }

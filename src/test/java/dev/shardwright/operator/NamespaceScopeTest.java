@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class NamespaceScopeTest {
     @Test
-    void allOrOneMayBeWatched() {
+    void allNamespacesOrOneCanBeWatched() {
         assertThatCode(() -> NamespaceScope.check("elasticcluster", Set.of("JOSDK_ALL_NAMESPACES")))
                 .doesNotThrowAnyException();
         assertThatCode(() -> NamespaceScope.check("elasticcluster", Set.of("search")))
@@ -16,7 +16,7 @@ class NamespaceScopeTest {
     }
 
     @Test
-    void twoMayNot() {
+    void twoNamespacesAreRejected() {
         assertThatThrownBy(() -> NamespaceScope.check("elasticcluster", Set.of("search", "logs")))
                 .hasMessageContainingAll("elasticcluster", "[logs, search]", "QUARKUS_OPERATOR_SDK_NAMESPACES");
     }

@@ -30,7 +30,7 @@ public final class ProcessMetrics {
         }
     }
 
-    /** Their text after a reconcile that succeeded and one that failed. */
+    /** The metrics as text, after one successful and one failed reconcile. */
     @SuppressWarnings("deprecation") // Quarkus uses this registry, too
     public static String text() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -10,7 +10,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.SimElasticsearch;
-import dev.shardwright.simulation.guarantee.ForeignThingsSurvive;
+import dev.shardwright.simulation.guarantee.ForeignStateKept;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -27,37 +27,39 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What is not yet as the spec wants it, judged by the truth. */
+/** Finds the differences between the spec and the real state of the simulated world. */
 final class Convergence {
     private final World world;
-    private final List<String> lacks = new ArrayList<>();
+    private final List<String> differences = new ArrayList<>();
 
     private Convergence(World world) {
         this.world = world;
     }
 
-    /** In words; empty when all is well. */
-    static List<String> lacks(World world) {
+    /** Returns one text for each difference. The list is empty when the cluster has converged. */
+    static List<String> differences(World world) {
         Convergence convergence = new Convergence(world);
         convergence.operator();
-        if (convergence.lacks.isEmpty() && world.mayHibernate()) {
-            convergence.lack(!world.store().list(Pod.class).isEmpty(), "pods of a cluster that is to sleep");
-        } else if (convergence.lacks.isEmpty()) {
+        if (convergence.differences.isEmpty() && world.mayHibernate()) {
+            convergence.addIf(!world.store().list(Pod.class).isEmpty(), "a hibernated cluster has pods");
+        } else if (convergence.differences.isEmpty()) {
             convergence.nodes();
             convergence.volumes();
             convergence.leftovers();
             convergence.shards();
         }
-        return convergence.lacks;
+        return convergence.differences;
     }
 
     private void operator() {
         ElasticClusterStatus status = world.resource().live().getStatus();
-        boolean settled =
-                world.guarantees().lastPass().filter(p -> p.plan().isSettled()).isPresent();
-        lack(!settled, "the plan is not settled");
+        boolean settled = world.guarantees()
+                .lastReconcile()
+                .filter(p -> p.plan().isSettled())
+                .isPresent();
+        addIf(!settled, "the plan is not settled");
         if (status != null) {
-            lack(
+            addIf(
                     !status.observedGeneration()
                             .equals(world.resource().live().getMetadata().getGeneration()),
                     "the status is of an earlier generation");
@@ -69,7 +71,7 @@ final class Convergence {
                                                     ? "False"
                                                     : "True")
                             || c.getStatus().equals("Unknown"))
-                    .forEach(c -> lacks.add(c.getType() + "=" + c.getStatus() + ": " + c.getMessage()));
+                    .forEach(c -> differences.add(c.getType() + "=" + c.getStatus() + ": " + c.getMessage()));
         }
     }
 
@@ -83,31 +85,31 @@ final class Convergence {
         }
         SimElasticsearch es = world.elasticsearch();
         Set<String> members = es.members().stream().map(EsNode::name).collect(Collectors.toCollection(TreeSet::new));
-        lack(!members.equals(wanted.keySet()), "members are " + members + ", wanted " + wanted.keySet());
-        lack(es.liveMembers().size() < members.size(), "a member has just died");
+        addIf(!members.equals(wanted.keySet()), "members are " + members + ", wanted " + wanted.keySet());
+        addIf(es.liveMembers().size() < members.size(), "a member has just stopped");
         ElasticClusterStatus status = world.resource().live().getStatus();
-        lack(!spec.version().equals(status.version()), "the status has version " + status.version());
+        addIf(!spec.version().equals(status.version()), "the status has version " + status.version());
         Set<String> sets = world.store().list(StatefulSet.class).stream()
                 .map(s -> s.getMetadata().getName())
                 .collect(Collectors.toSet());
         Set<String> pools = spec.nodePools().stream()
                 .map(p -> Names.statefulSet(SimResource.NAME, p.name()))
                 .collect(Collectors.toSet());
-        lack(!sets.equals(pools), "StatefulSets are " + sets + ", pools " + pools);
+        addIf(!sets.equals(pools), "StatefulSets are " + sets + ", pools " + pools);
         wanted.forEach((node, pool) -> {
             String revision = PodInputs.of(world.resource().live(), pool, OptionalInt.empty())
                     .revision();
             Optional<String> runs = world.store()
                     .get(Pod.class, node)
                     .map(p -> p.getMetadata().getAnnotations().get(Labels.REVISION));
-            lack(!runs.equals(Optional.of(revision)), node + " runs revision " + runs + ", wanted " + revision);
+            addIf(!runs.equals(Optional.of(revision)), node + " runs revision " + runs + ", wanted " + revision);
         });
         Set<String> voters = es.votes().config();
         Set<String> masters = es.liveMembers().stream()
                 .filter(EsNode::isMasterEligible)
                 .map(EsNode::id)
                 .collect(Collectors.toSet());
-        lack(
+        addIf(
                 !masters.containsAll(voters) || voters.size() < masters.size() - 1,
                 "voters are " + voters + " of " + masters);
     }
@@ -119,7 +121,7 @@ final class Convergence {
                 Optional<Quantity> size = world.store()
                         .get(PersistentVolumeClaim.class, claim)
                         .map(c -> c.getStatus().getCapacity().get("storage"));
-                lack(
+                addIf(
                         !size.equals(Optional.of(new Quantity(pool.storage().size()))),
                         claim + " has " + size + ", wanted " + pool.storage().size());
             }
@@ -129,30 +131,30 @@ final class Convergence {
     private void leftovers() {
         SimElasticsearch es = world.elasticsearch();
         Map<String, String> settings = es.routing().allocation().settings();
-        lack(settings.containsKey(ClusterSettings.DRAIN_KEY), "left over: " + settings);
-        lack(!es.routing().shutdowns().isEmpty(), "left over: " + es.routing().shutdowns());
+        addIf(settings.containsKey(ClusterSettings.DRAIN_KEY), "left over: " + settings);
+        addIf(!es.routing().shutdowns().isEmpty(), "left over: " + es.routing().shutdowns());
         List<String> exclusions =
                 es.votes().exclusions().stream().map(VotingExclusion::nodeName).toList();
-        lack(
-                !exclusions.equals(List.of(ForeignThingsSurvive.STRANGER)) && !exclusions.isEmpty(),
+        addIf(
+                !exclusions.equals(List.of(ForeignStateKept.FOREIGN_NODE)) && !exclusions.isEmpty(),
                 "left over: exclusions of " + exclusions);
-        lack(
+        addIf(
                 world.store()
                         .get(ConfigMap.class, Names.bootstrap(SimResource.NAME))
                         .isPresent(),
-                "left over: the offer to form a cluster");
+                "left over: the bootstrap ConfigMap");
     }
 
     private void shards() {
         world.elasticsearch()
                 .routing()
-                .lacking()
-                .ifPresent(shard -> lacks.add("not all copies of " + shard + " are started"));
+                .unsettledShard()
+                .ifPresent(shard -> differences.add("not all copies of " + shard + " are started"));
     }
 
-    private void lack(boolean is, String what) {
+    private void addIf(boolean is, String what) {
         if (is) {
-            lacks.add(what);
+            differences.add(what);
         }
     }
 }

@@ -20,10 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An earlier operator accepted cluster.initial_master_nodes as an environment variable. The cluster has formed, and the only
- * master loses its volume.
+ * An earlier operator accepted cluster.initial_master_nodes as an environment variable. The cluster has formed, and the
+ * only master loses its volume.
  */
-@DisplayName("E7 What the operator relies on cannot be overridden by accident")
+@DisplayName("E7 Settings that the operator relies on cannot be overridden by accident")
 class E07LostVolumeTest {
     private static final String SPEC = """
             version: 8.19.21
@@ -52,7 +52,7 @@ class E07LostVolumeTest {
         formWithVariable();
         String uid = master().getMetadata().getUid();
         world.operator().start();
-        pass(60_000);
+        advance(60_000);
         assertThat(master().getMetadata().getUid()).isEqualTo(uid);
 
         loseMaster();
@@ -61,10 +61,10 @@ class E07LostVolumeTest {
         assertThat(world.elasticsearch().identities()).hasSize(1);
     }
 
-    /** A user who may write ConfigMaps and nothing else makes the offer again. */
+    /** A user who may only write ConfigMaps creates the bootstrap ConfigMap again. */
     @ParameterizedTest(name = "looks like the operator''s: {0}")
     @ValueSource(booleans = {false, true})
-    @DisplayName("E7 a ConfigMap that offers to form a cluster has no effect on one that has formed")
+    @DisplayName("E7 a bootstrap ConfigMap has no effect on a cluster that has formed")
     void plantedOffer(boolean genuine) {
         form();
         ConfigMap offer = ConfigMaps.bootstrap(world.resource().live(), List.of("es-master-0"));
@@ -77,20 +77,20 @@ class E07LostVolumeTest {
 
         loseMaster();
         world.operator().start();
-        pass(180_000);
+        advance(180_000);
 
         assertThat(world.elasticsearch().identities()).hasSize(1);
         assertThat(world.store().get(ConfigMap.class, "es-bootstrap").isPresent())
-                .as("is still there")
+                .as("the ConfigMap still exists")
                 .isEqualTo(!genuine);
     }
 
     private void form() {
         world.operator().start();
-        for (int i = 0; i < 600 && !Convergence.lacks(world).isEmpty(); i++) {
-            pass(1_000);
+        for (int i = 0; i < 600 && !Convergence.differences(world).isEmpty(); i++) {
+            advance(1_000);
         }
-        assertThat(Convergence.lacks(world)).isEmpty();
+        assertThat(Convergence.differences(world)).isEmpty();
     }
 
     private void formWithVariable() {
@@ -121,14 +121,14 @@ class E07LostVolumeTest {
                 .lose(world.store()
                         .get(PersistentVolumeClaim.class, "data-es-master-0")
                         .orElseThrow());
-        pass(180_000);
+        advance(180_000);
     }
 
     private Pod master() {
         return world.store().get(Pod.class, "es-master-0").orElseThrow();
     }
 
-    private void pass(long time) {
+    private void advance(long time) {
         long end = world.clock().now() + time;
         while (world.clock().next(end)) {
             world.guarantees().check();

@@ -9,7 +9,7 @@ final class EventLoop {
     private static final long LONGEST = 3_600_000;
     private static final long QUIET = 120_000;
     private static final int STEP = 1_000;
-    /** How often a user looks at the status. */
+    /** The interval in which the user reads the status, in milliseconds. */
     private static final int READS = 60_000;
 
     private final World world;
@@ -18,61 +18,60 @@ final class EventLoop {
         this.world = world;
     }
 
-    /** Lets so many milliseconds pass. */
-    void pass(long time) {
+    /** Advances the clock by this number of milliseconds. */
+    void advance(long time) {
         long end = world.clock().now() + time;
         while (world.clock().next(end)) {
             world.guarantees().check();
         }
     }
 
-    /** Lets time pass until all is as it should be. Returns what is not when time is up. */
+    /** Advances the clock until the cluster has converged, or until the limit. Returns the remaining differences. */
     List<String> until(long limit) {
         long end = world.clock().now() + limit;
         long readAgain = world.clock().now() + READS;
-        List<String> lacks = Convergence.lacks(world);
-        while (!lacks.isEmpty() && world.clock().now() < end) {
-            pass(STEP);
-            lacks = Convergence.lacks(world);
+        List<String> differences = Convergence.differences(world);
+        while (!differences.isEmpty() && world.clock().now() < end) {
+            advance(STEP);
+            differences = Convergence.differences(world);
             if (world.clock().now() > readAgain) {
                 readAgain = world.clock().now() + READS;
                 User.read(world);
             }
         }
-        return lacks;
+        return differences;
     }
 
-    /** From now on the world is like that. */
-    void become(FaultRates faultRates) {
-        world.interruptions().become(faultRates.apiErrors(), faultRates.crashes());
-        world.api().become(faultRates.failures(), faultRates.gaps());
-        world.operator().become(faultRates.lag(), faultRates.hanging());
+    void setFaultRates(FaultRates faultRates) {
+        world.interruptions().setFaultRates(faultRates.apiErrors(), faultRates.crashes());
+        world.api().setFaultRates(faultRates.failures(), faultRates.gaps());
+        world.operator().setFaultRates(faultRates.lag(), faultRates.hanging());
         if (faultRates.isLate()) {
             world.trace().count(Fault.LATE_EVENTS);
         }
     }
 
-    /** No more faults: all must become as it should be, and stay so. */
+    /** Stops all faults. The cluster must then converge, and the operator must stop writing. */
     void end() {
-        become(FaultRates.NONE);
+        setFaultRates(FaultRates.NONE);
         world.hosts().down().forEach(world.kubelets()::bringBack);
         settle();
         quiet();
     }
 
-    /** All becomes as it should be. */
+    /** Advances the clock until the cluster has converged. Fails after one hour. */
     void settle() {
-        List<String> lacks = until(LONGEST);
-        if (!lacks.isEmpty()) {
-            throw new Violation("Convergence", "after an hour without faults: " + lacks);
+        List<String> differences = until(LONGEST);
+        if (!differences.isEmpty()) {
+            throw new Violation("Convergence", "after an hour without faults: " + differences);
         }
     }
 
-    /** Where all is as it should be, nothing is written. */
+    /** Checks that the operator writes nothing for a cluster that has converged. */
     private void quiet() {
-        pass(QUIET / 4);
+        advance(QUIET / 4);
         int before = world.kubernetes().writes() + world.operator().statusWrites();
-        pass(QUIET);
+        advance(QUIET);
         int after = world.kubernetes().writes() + world.operator().statusWrites();
         if (after != before) {
             throw new Violation("SettledWritesNothing", (after - before) + " writes in a settled cluster");

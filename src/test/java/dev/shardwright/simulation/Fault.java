@@ -1,25 +1,25 @@
 package dev.shardwright.simulation;
 
-/** The injected faults, for counting: a story without any proves little. */
+/** The kinds of injected faults. They are counted, because a story without faults proves little. */
 public enum Fault {
     /** A call to Kubernetes failed, before or after its effect. */
     API_ERROR,
-    /** The operator died. */
+    /** The operator crashed. */
     CRASH,
     /** A request to Elasticsearch failed. */
     FAILED_REQUEST,
-    /** A change of Elasticsearch took place, and its answer was lost. */
+    /** Elasticsearch applied a change, but the response was lost. */
     LOST_ANSWER,
-    /** An answer left a node out. */
+    /** A node was missing in a response. */
     GAP,
     /** Elasticsearch accepted a request and never answered. */
     HANGING,
-    /** Events of Kubernetes come seconds late. */
+    /** Kubernetes events arrive seconds late. */
     LATE_EVENTS,
-    /** A Kubernetes node died. */
+    /** A Kubernetes node failed. */
     LOST_HOST,
-    /** Somebody deleted a pod. */
+    /** A user deleted a pod. */
     DELETED_POD,
-    /** Somebody deleted a StatefulSet and left its pods behind. */
+    /** A user deleted a StatefulSet and orphaned its pods. */
     ORPHANED_PODS
 }

@@ -3,7 +3,10 @@ package dev.shardwright.simulation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
-/** What others than the operator break, and mend. For a while after it nobody can be expected to know. */
+/**
+ * Injects and repairs faults that the operator does not cause. Some guarantees are not checked for a short time after a
+ * fault, because the operator cannot detect it immediately.
+ */
 final class FaultInjector {
     private static final long HOST_UNKNOWN = 60_000;
     private static final long POD_UNKNOWN = 20_000;
@@ -25,18 +28,18 @@ final class FaultInjector {
         world.kubelets().bringBack(host);
     }
 
-    /** As people do to change a volume claim template: {@code kubectl delete --cascade=orphan}. */
+    /** Runs {@code kubectl delete --cascade=orphan}, as users do to change a volume claim template. */
     void orphanPods(StatefulSet set) {
         world.disturb(POD_UNKNOWN);
         world.trace().count(Fault.ORPHANED_PODS);
-        world.trace().say("somebody", "deletes StatefulSet ", set.getMetadata().getName(), " without its pods");
+        world.trace().log("user", "deletes StatefulSet ", set.getMetadata().getName(), " without its pods");
         world.deletions().delete(set, true);
     }
 
     void deletePod(Pod pod) {
         world.disturb(POD_UNKNOWN);
         world.trace().count(Fault.DELETED_POD);
-        world.trace().say("somebody", "deletes pod ", pod.getMetadata().getName());
+        world.trace().log("user", "deletes pod ", pod.getMetadata().getName());
         world.deletions().delete(pod, false);
     }
 }

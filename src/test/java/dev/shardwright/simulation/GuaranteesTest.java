@@ -11,7 +11,7 @@ import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Volume;
 import dev.shardwright.simulation.elasticsearch.Volumes;
-import dev.shardwright.simulation.guarantee.ForeignThingsSurvive;
+import dev.shardwright.simulation.guarantee.ForeignStateKept;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Each guarantee notices when an operator does what it must not. */
+/** Each guarantee detects an operator that violates it. */
 class GuaranteesTest {
     private static final String SPEC = """
             version: 8.19.4
@@ -39,12 +39,12 @@ class GuaranteesTest {
     private World world = settled(SPEC, false, ReconciliationFactory.REAL);
 
     @Test
-    void aMemberThatIsAsItShouldBeIsNotRestarted() {
+    void aMemberThatMatchesTheSpecIsNotRestarted() {
         assertBroken("RestartHasReason", () -> restart("es-data-0"));
     }
 
     @Test
-    void elasticsearchIsToldOfARestart() {
+    void aRestartIsRegisteredInElasticsearch() {
         world = settled(SPEC, true, ReconciliationFactory.REAL);
         change("config: {a.b: 1}");
         assertBroken("RestartAnnounced", () -> restart("es-data-0"));
@@ -53,7 +53,7 @@ class GuaranteesTest {
     @Test
     void mastersAreRestartedLast() {
         change("config: {a.b: 1}");
-        pass(60_000);
+        advance(60_000);
         assertBroken("MastersLast", () -> restart("es-master-0"));
     }
 
@@ -61,24 +61,24 @@ class GuaranteesTest {
     void nothingIsWrittenWhileTheClusterIsPaused() {
         change("config: {a.b: 1}");
         world.edit(Serialization.unmarshal(SPEC + "paused: true", ElasticClusterSpec.class));
-        pass(10_000);
-        assertBroken("PauseHeld", () -> restart("es-data-0"));
+        advance(10_000);
+        assertBroken("NoWritesWhilePaused", () -> restart("es-data-0"));
     }
 
     @Test
-    void twoMastersAreNotAskedAtOnceNotToVote() {
+    void twoMastersAreNotExcludedFromVotingAtOnce() {
         world.operator().stop();
         world.api().ask(List.of("es-data-1"));
         world.api().excludeFromVoting("es-master-0");
         world.guarantees().check();
         world.api().excludeFromVoting("es-master-1");
-        assertBroken("VotesGoOneByOne", () -> world.guarantees().check());
+        assertBroken("OneVotingExclusionAtATime", () -> world.guarantees().check());
     }
 
     @Test
-    void aNodeThatIsWantedDoesNotBeginToLeave() {
+    void aNodeThatIsStillNeededIsNotDrained() {
         world.operator().stop();
-        pass(60_000);
+        advance(60_000);
         world.api().ask(List.of("es-data-1"));
         assertBroken("ReplacedBeforeLeaving", () -> {
             world.api().drain(Set.of("es-data-0", "es-data-1"));
@@ -90,7 +90,7 @@ class GuaranteesTest {
     void noMemberIsRestartedWhileAShardIsMissing() {
         index("twice", 1);
         change("config: {a.b: 1}");
-        pass(60_000);
+        advance(60_000);
         List<String> holders = holders("twice");
         String spare = Stream.of("es-data-0", "es-data-1", "es-data-2")
                 .filter(n -> !holders.contains(n))
@@ -98,19 +98,19 @@ class GuaranteesTest {
                 .orElseThrow();
         world.elasticsearch()
                 .vanish(world.elasticsearch().process(holders.getFirst()).orElseThrow());
-        pass(60_000);
+        advance(60_000);
         assertBroken("HealthyBeforeRestart", () -> restart(spare));
     }
 
     @Test
     void aTierIsNotLeftWithoutANode() {
         change("config: {a.b: 1}");
-        pass(60_000);
+        advance(60_000);
         for (String other : List.of("es-data-1", "es-data-2")) {
             world.elasticsearch().vanish(world.elasticsearch().process(other).orElseThrow());
         }
-        pass(60_000);
-        assertBroken("TierStays", () -> restart("es-data-0"));
+        advance(60_000);
+        assertBroken("RoleStaysAvailable", () -> restart("es-data-0"));
     }
 
     @Test
@@ -137,10 +137,10 @@ class GuaranteesTest {
     }
 
     @Test
-    void theBudgetHolds() {
+    void maxUnavailableIsRespected() {
         change("config: {a.b: 1}");
         restart("es-data-0");
-        assertBroken("BudgetHeld", () -> restart("es-master-0"));
+        assertBroken("MaxUnavailableRespected", () -> restart("es-master-0"));
     }
 
     @Test
@@ -162,14 +162,14 @@ class GuaranteesTest {
         assertBroken("DrainedBeforeRemoval", () -> scale("es-data", 2));
     }
 
-    /** It adopts their pods, and Kubernetes deletes those above its size. */
+    /** The new StatefulSet adopts the orphaned pods, and Kubernetes deletes the pods above its replica count. */
     @Test
     void aNewStatefulSetStopsNoNodeThatHoldsAShard() {
         index("everywhere", 2);
         world.operator().stop();
         StatefulSet set = world.store().get(StatefulSet.class, "es-data").orElseThrow();
         world.deletions().delete(set, true);
-        pass(5_000);
+        advance(5_000);
         assertBroken("DrainedBeforeRemoval", () -> world.kubernetes()
                 .apply(new StatefulSetBuilder(set)
                         .editMetadata()
@@ -191,7 +191,7 @@ class GuaranteesTest {
                         .withLabels(Labels.of("e"))
                         .endMetadata()
                         .build());
-        assertBroken("ForeignThingsSurvive", () -> scale("es-data", 4));
+        assertBroken("ForeignStateKept", () -> scale("es-data", 4));
     }
 
     @Test
@@ -215,9 +215,9 @@ class GuaranteesTest {
     }
 
     @Test
-    void aDocumentThatIsOnNoVolumeIsMissed() {
+    void aLostDocumentIsDetected() {
         index("once", 0);
-        pass(5_000);
+        advance(5_000);
         assertThat(world.writer().lost()).isEmpty();
         String holder = holders("once").getFirst();
         world.volumes()
@@ -231,7 +231,7 @@ class GuaranteesTest {
     @Test
     void aSecondClusterIsNoticed() {
         List.copyOf(world.elasticsearch().members()).forEach(world.elasticsearch()::stop);
-        pass(5_000);
+        advance(5_000);
         Volume empty = new Volumes()
                 .of(world.store()
                         .get(PersistentVolumeClaim.class, "data-es-master-0")
@@ -247,17 +247,17 @@ class GuaranteesTest {
                         false,
                         List.of("es-master-0"),
                         Optional.empty()));
-        assertBroken("OneBootstrap", () -> pass(5_000));
+        assertBroken("OneBootstrap", () -> advance(5_000));
     }
 
     @Test
     void anAdministratorsFilterStays() {
         Map<String, String> settings =
                 world.elasticsearch().routing().allocation().settings();
-        settings.put("exclude._name", ForeignThingsSurvive.STRANGER);
-        pass(5_000);
+        settings.put("exclude._name", ForeignStateKept.FOREIGN_NODE);
+        advance(5_000);
         settings.remove("exclude._name");
-        assertBroken("ForeignThingsSurvive", () -> pass(5_000));
+        assertBroken("ForeignStateKept", () -> advance(5_000));
     }
 
     @Test
@@ -274,24 +274,24 @@ class GuaranteesTest {
     }
 
     @Test
-    void aNodeThatNothingHoldsBackIsDealtWith() {
+    void aNodeThatNoRuleBlocksIsHandled() {
         world = settled(SPEC, false, ReconciliationFactory.without(Set.of(NodeRule.Paused)));
         world.edit(Serialization.unmarshal(
                 SPEC.replace("data, replicas: 3", "data, replicas: 4") + "paused: true", ElasticClusterSpec.class));
-        assertBroken("PlanSaysWhy", () -> pass(60_000));
+        assertBroken("WaitingHasReason", () -> advance(60_000));
     }
 
     @Test
-    void aPassDoesNotEndInAnError() {
+    void aReconcileDoesNotThrow() {
         world = world(
                 SPEC,
                 false,
-                (observer, keeper, actor) ->
-                        new Reconciliation(observer, keeper, actor, (cluster, seen, known, now) -> {
+                (observer, credentialsSource, executor) ->
+                        new Reconciliation(observer, credentialsSource, executor, (cluster, seen, known, now) -> {
                             throw new IllegalStateException("simulated");
                         }));
         world.operator().start();
-        assertBroken("PassEnds", () -> pass(10_000));
+        assertBroken("ReconcileSucceeds", () -> advance(10_000));
     }
 
     private static World world(String spec, boolean knowsShutdowns, ReconciliationFactory factory) {
@@ -306,10 +306,10 @@ class GuaranteesTest {
     private static World settled(String spec, boolean knowsShutdowns, ReconciliationFactory factory) {
         World world = world(spec, knowsShutdowns, factory);
         world.operator().start();
-        for (int i = 0; i < 600 && !Convergence.lacks(world).isEmpty(); i++) {
-            pass(world, 1_000);
+        for (int i = 0; i < 600 && !Convergence.differences(world).isEmpty(); i++) {
+            advance(world, 1_000);
         }
-        assertThat(Convergence.lacks(world)).isEmpty();
+        assertThat(Convergence.differences(world)).isEmpty();
         return world;
     }
 
@@ -319,10 +319,12 @@ class GuaranteesTest {
 
     private void index(String name, int primaries, int replicas) {
         world.elasticsearch().routing().create(new Index(name, primaries, replicas, false, 8_190_499, 1_000, Map.of()));
-        for (int i = 0; i < 120 && world.elasticsearch().routing().lacking().isPresent(); i++) {
-            pass(1_000);
+        for (int i = 0;
+                i < 120 && world.elasticsearch().routing().unsettledShard().isPresent();
+                i++) {
+            advance(1_000);
         }
-        assertThat(world.elasticsearch().routing().lacking()).isEmpty();
+        assertThat(world.elasticsearch().routing().unsettledShard()).isEmpty();
     }
 
     private String zone(String node) {
@@ -340,7 +342,7 @@ class GuaranteesTest {
                 .toList();
     }
 
-    /** The user changes one line; the operator writes the new StatefulSets and does nothing else yet. */
+    /** Adds one line to the spec, and stops the operator as soon as it has updated the StatefulSets. */
     private void change(String line) {
         changeTo(SPEC + line);
     }
@@ -350,7 +352,7 @@ class GuaranteesTest {
         world.operator().specChanged();
         long generation = generation();
         for (int i = 0; i < 100 && generation() == generation; i++) {
-            pass(10);
+            advance(10);
         }
         world.operator().stop();
     }
@@ -381,11 +383,11 @@ class GuaranteesTest {
                         .build());
     }
 
-    private void pass(long time) {
-        pass(world, time);
+    private void advance(long time) {
+        advance(world, time);
     }
 
-    private static void pass(World world, long time) {
+    private static void advance(World world, long time) {
         long end = world.clock().now() + time;
         while (world.clock().next(end)) {
             world.guarantees().check();

@@ -3,7 +3,7 @@ package dev.shardwright.simulation;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.Story;
 
-/** The story of a failed seed, with everything left out that it fails without, and its trace. */
+/** The story of a failed seed, reduced to the parts that cause the failure, and its trace. */
 final class MinimizedStory {
     private final long seed;
     private Story story;
@@ -39,10 +39,10 @@ final class MinimizedStory {
 
     @Override
     public String toString() {
-        Simulation.Ending ending = Simulation.run(seed, story, ReconciliationFactory.REAL, true);
+        Simulation.Result result = Simulation.run(seed, story, ReconciliationFactory.REAL, true);
         return "seed " + seed + ": "
-                + ending.failure().map(Throwable::toString).orElse("fails no more when it is traced")
+                + result.failure().map(Throwable::toString).orElse("does not fail when tracing is on")
                 + System.lineSeparator()
-                + String.join(System.lineSeparator(), ending.trace());
+                + String.join(System.lineSeparator(), result.trace());
     }
 }

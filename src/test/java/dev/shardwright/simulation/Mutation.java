@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A rule, and the stories that go wrong without it.
+ * A rule, and the stories that fail without it.
  *
  * @param rule      the rule that is turned off
- * @param also      rules that prevent the same harm by themselves, and are turned off with it
- * @param guarantee which guarantee is broken then
- * @param storyIds     stories in which that happens
+ * @param also      other rules that prevent the same violation; they are turned off too
+ * @param guarantee the guarantee that is then violated
+ * @param storyIds  stories that violate it
  */
 record Mutation(NodeRule rule, Set<NodeRule> also, String guarantee, List<StoryId> storyIds) {
 
-    /** As kept in mutation-seeds.txt; empty when the rule has no line. */
+    /** Reads the rule's line from mutation-seeds.txt. Empty if there is none. */
     static Optional<Mutation> kept(NodeRule rule) {
         return SeedFiles.lines("mutation-seeds.txt").stream()
                 .map(Mutation::of)
@@ -25,7 +25,7 @@ record Mutation(NodeRule rule, Set<NodeRule> also, String guarantee, List<StoryI
                 .findFirst();
     }
 
-    /** A line: the rule, with the others after a + each; the guarantee; the stories. */
+    /** Parses a line: the rules, separated by +, then the guarantee, then the stories. */
     private static Mutation of(String line) {
         String[] words = line.split("\\s+", -1);
         List<NodeRule> rules =
@@ -37,10 +37,13 @@ record Mutation(NodeRule rule, Set<NodeRule> also, String guarantee, List<StoryI
                 Stream.of(words).skip(2).map(StoryId::of).toList());
     }
 
-    /** Whether the story breaks the guarantee when the rule goes, and ends well with it: the others make no difference then. */
+    /**
+     * Whether the story violates the guarantee without the rule and the {@code also} rules, and violates none as long
+     * as the rule is on.
+     */
     boolean isShownBy(StoryId storyId) {
         return storyId.breaks(off()).filter(guarantee::equals).isPresent()
-                && storyId.endsWell()
+                && storyId.succeeds()
                 && (also.isEmpty() || storyId.breaks(also).isEmpty());
     }
 

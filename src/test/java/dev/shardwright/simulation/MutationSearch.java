@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Looks for the stories of mutation-seeds.txt: {@code make mutations}. No part of the tests. */
+/** Finds the stories for mutation-seeds.txt. Only {@code make mutations} runs it. */
 @ExtendWith(NoOperatorLog.class)
 class MutationSearch {
     private static final String NOTHING = " # no story found";
@@ -34,7 +34,7 @@ class MutationSearch {
         assertThat(lines).noneMatch(line -> line.endsWith(NOTHING));
     }
 
-    /** The first story that shows what a rule is for, as a line of the file. */
+    /** Returns the first story that fails without the rule, as a line of the file. */
     private static Optional<String> shown(NodeRule rule, long first, long runs) {
         Stream<StoryId> scripted = Stream.of(ScriptedStory.values()).flatMap(story -> LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> new StoryId(Optional.of(story), seed)));
@@ -43,7 +43,7 @@ class MutationSearch {
         return Stream.concat(scripted, others)
                 .flatMap(storyId -> storyId
                         .breaks(Set.of(rule))
-                        .filter(guarantee -> storyId.endsWell())
+                        .filter(guarantee -> storyId.succeeds())
                         .map(guarantee -> rule + " " + guarantee + " " + storyId)
                         .stream())
                 .findFirst();

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Without the operator's log: a line a write, in thousands of worlds, would cost more than the worlds. */
+/** Turns off the operator's log. Logging each write of thousands of stories would take longer than the stories. */
 final class NoOperatorLog implements BeforeAllCallback, AfterAllCallback {
-    // Kept here: a logger that nobody holds forgets its level.
+    // A strong reference: a logger loses its level when it is garbage collected.
     private static final Logger LOG = Logger.getLogger("dev.shardwright");
     private static final AtomicInteger CLASSES = new AtomicInteger();
 

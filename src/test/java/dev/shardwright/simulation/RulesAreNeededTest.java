@@ -13,8 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The simulation can fail: with a rule turned off, a guarantee breaks in a story that ends well with it. The stories are kept
- * in mutation-seeds.txt; {@code make mutations} finds others when stories or guarantees have changed.
+ * Shows that the simulation can fail: for each rule, there is a story that succeeds with the rule and violates a
+ * guarantee without it. The stories are listed in mutation-seeds.txt. {@code make mutations} finds new ones when
+ * stories or guarantees have changed.
  */
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
@@ -28,7 +29,7 @@ class RulesAreNeededTest {
         Optional<Mutation> kept = Mutation.kept(rule);
         assertThat(kept).as("a line of mutation-seeds.txt for %s", rule).isPresent();
         assertThat(kept.get().storyIds())
-                .as("stories that go wrong without %s; make mutations finds others", rule)
+                .as("stories that fail without %s; make mutations finds others", rule)
                 .anyMatch(kept.get()::isShownBy);
     }
 }

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Has things happen in a world one after the other, each at its moment. */
+/** Runs the steps of a scripted story in order. */
 final class ScriptRunner {
-    private static final long PATIENCE = 600_000;
+    private static final long MAX_WAIT = 600_000;
     private static final long LONG = 1_200_000;
     private static final int SHARD_BYTES = 1_000;
 
@@ -39,34 +39,34 @@ final class ScriptRunner {
         this.injector = new FaultInjector(world);
     }
 
-    /** Tells a scripted story to its end, with the random numbers of a seed. */
-    static Simulation.Ending tell(ScriptedStory story, long seed, ReconciliationFactory factory, boolean traced) {
+    /** Runs a scripted story with the random numbers of a seed. */
+    static Simulation.Result run(ScriptedStory story, long seed, ReconciliationFactory factory, boolean traced) {
         SeededRandom random = new SeededRandom(seed);
-        World world = new World(random.apart(), spec(story.first()), random.percent(60), factory, traced);
+        World world = new World(random.split(), spec(story.first()), random.percent(60), factory, traced);
         ScriptRunner runner = new ScriptRunner(world);
-        return Simulation.Ending.of(world, () -> {
+        return Simulation.Result.of(world, () -> {
             world.operator().start();
             story.script().accept(runner);
             runner.loop.end();
         });
     }
 
-    /** All becomes as it should be. */
+    /** Advances the clock until the cluster has converged. */
     void settle() {
         loop.settle();
     }
 
-    /** So many milliseconds pass. */
-    void pass(long time) {
-        loop.pass(time);
+    /** Advances the clock by this number of milliseconds. */
+    void advance(long time) {
+        loop.advance(time);
     }
 
-    /** Time passes until something is so, to the very moment. */
+    /** Runs events one at a time until the condition is true. */
     void await(String what, Predicate<World> condition) {
-        long end = world.clock().now() + PATIENCE;
+        long end = world.clock().now() + MAX_WAIT;
         while (!condition.test(world)) {
             if (!world.clock().next(end)) {
-                throw new IllegalStateException("never in this story: " + what);
+                throw new IllegalStateException("timed out waiting for: " + what);
             }
             world.guarantees().check();
         }
@@ -74,29 +74,27 @@ final class ScriptRunner {
 
     /** The user applies another spec. */
     void apply(String spec) {
-        world.trace().say("user", "applies ", spec.replace('\n', ' '));
+        world.trace().log("user", "applies ", spec.replace('\n', ' '));
         world.edit(spec(spec));
     }
 
     /** The user creates an index. */
     void index(int primaries, int replicas) {
-        world.disturb(User.NEWS);
+        world.disturb(User.MAX_SHARD_FACTS_AGE);
         world.elasticsearch()
                 .routing()
                 .create(new Index("index", primaries, replicas, false, 8_190_499, SHARD_BYTES, Map.of()));
     }
 
-    /** The operator is away. */
     void stopOperator() {
         world.operator().stop();
     }
 
-    /** And there again. */
     void startOperator() {
         world.operator().start();
     }
 
-    /** The Kubernetes node dies that a pod is on. */
+    /** The Kubernetes node that runs this pod fails. */
     void loseHostOf(String node) {
         injector.loseHost(host(world, node).orElseThrow());
     }
@@ -106,25 +104,28 @@ final class ScriptRunner {
         world.hosts().down().forEach(injector::bringBack);
     }
 
-    /** Somebody deletes a StatefulSet and leaves its pods behind. */
+    /** A user deletes a StatefulSet and orphans its pods. */
     void orphanPodsOf(String set) {
         injector.orphanPods(world.store().get(StatefulSet.class, set).orElseThrow());
         await(set + " gone", w -> w.store().get(StatefulSet.class, set).isEmpty());
     }
 
-    /** The user deletes the resource, and applies another one of that name when everything but the volumes has gone. */
+    /**
+     * The user deletes the resource, waits until its pods are gone, and applies a new one with the same name. The
+     * volumes are kept.
+     */
     void applyAnew(String spec) {
         applyAnew(spec, List.of());
     }
 
-    /** The same, and meanwhile puts volumes that were lost back to their claims. */
+    /** Like {@link #applyAnew(String)}, but first binds these lost volumes to their claims again. */
     void applyAnew(String spec, List<Volume> back) {
         world.disturb(LONG);
         stopOperator();
         world.store().list(StatefulSet.class).forEach(set -> world.deletions().delete(set, false));
         world.store().list(ConfigMap.class).forEach(map -> world.store().remove(map));
         await("all pods gone", w -> w.store().list(Pod.class).isEmpty());
-        world.trace().say("user", "deletes the resource and applies ", spec.replace('\n', ' '));
+        world.trace().log("user", "deletes the resource and applies ", spec.replace('\n', ' '));
         back.forEach(volume -> world.store()
                 .get(PersistentVolumeClaim.class, Names.claim(volume.node()))
                 .ifPresent(claim -> world.volumes().bringBack(volume, claim)));
@@ -132,7 +133,7 @@ final class ScriptRunner {
         startOperator();
     }
 
-    /** There is the volume claim of a node that some cluster had earlier. */
+    /** Creates a volume claim that was kept from a node of an earlier cluster. */
     void keepClaim(String cluster, String pool, int ordinal) {
         Map<String, String> labels = new HashMap<>(Labels.of(cluster));
         labels.put(Labels.POOL, pool);
@@ -155,7 +156,7 @@ final class ScriptRunner {
                         .build());
     }
 
-    /** Somebody deletes a volume claim and its pod. Returns the volume, if a node ever used it. */
+    /** A user deletes a volume claim and its pod. Returns the volume, if a node ever used it. */
     Optional<Volume> loseClaimOf(String node) {
         world.disturb(LONG);
         Optional<Volume> volume = world.volumes().of(node);
@@ -165,15 +166,15 @@ final class ScriptRunner {
         return volume;
     }
 
-    /** Somebody deletes all volume claims. The volumes go with their pods. */
+    /** A user deletes all volume claims. Each volume is removed when its pod is gone. */
     void deleteClaims() {
-        world.disturb(User.NEWS);
-        world.trace().say("somebody", "deletes all volume claims");
+        world.disturb(User.MAX_SHARD_FACTS_AGE);
+        world.trace().log("user", "deletes all volume claims");
         world.store().list(PersistentVolumeClaim.class).forEach(claim -> world.deletions()
                 .delete(claim, false));
     }
 
-    /** Time passes until the status says that a person is needed, for this reason. Returns the message. */
+    /** Waits until the Stalled condition is True with this reason. Returns its message. */
     String awaitStalled(String reason) {
         await(
                 "Stalled: " + reason,
@@ -188,12 +189,12 @@ final class ScriptRunner {
                 .findFirst();
     }
 
-    /** Somebody deletes a pod. */
+    /** A user deletes a pod. */
     void deletePod(String node) {
         injector.deletePod(world.store().get(Pod.class, node).orElseThrow());
     }
 
-    /** Which Kubernetes node a pod is on. */
+    /** Returns the Kubernetes node of a pod. */
     static Optional<String> host(World world, String node) {
         return world.store().get(Pod.class, node).map(p -> p.getSpec().getNodeName());
     }

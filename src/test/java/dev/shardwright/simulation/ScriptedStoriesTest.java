@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Stories that are too rare at random, each with several seeds. */
+/** Runs each scripted story with several seeds. Random stories rarely produce these situations. */
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
@@ -33,47 +33,47 @@ class ScriptedStoriesTest {
             mode = EnumSource.Mode.MATCH_ANY,
             names = {"PODS_.*", "VOLUMES_.*"})
     @DisplayName("E5 no volume of another cluster is used, and no node is stopped with shards or a vote")
-    void volumesAndPodsThatOthersLeft(ScriptedStory story) {
-        endsWell(story);
+    void keptVolumesAndOrphanedPods(ScriptedStory story) {
+        succeeds(story);
     }
 
     @ParameterizedTest(name = "E12 {0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "MASTERS_.*")
-    @DisplayName("E12 masters that cannot elect one of them: Stalled says so, and a corrected spec recovers")
+    @DisplayName("E12 no master can be elected: Stalled reports it, and a corrected spec recovers the cluster")
     void mastersThatCannotElect(ScriptedStory story) {
-        endsWell(story);
+        succeeds(story);
     }
 
     @ParameterizedTest(name = "F1 {0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "HELPER_.*")
-    @DisplayName("F1 U4 a broken container beside Elasticsearch: a corrected spec rolls out, one node at a time")
+    @DisplayName("F1 U4 a broken sidecar container: a corrected spec rolls out, one node at a time")
     void helperThatCannotStart(ScriptedStory story) {
-        endsWell(story);
+        succeeds(story);
     }
 
     @Test
     @DisplayName("F1 U10 labels of all objects change without a restart, also while nodes are restarted or removed")
     void labelsChange() {
-        endsWell(ScriptedStory.LABELS_CHANGED);
+        succeeds(ScriptedStory.LABELS_CHANGED);
     }
 
     @Test
     @DisplayName("E13 all volume claims are deleted by mistake: each node gets a new volume, and no document is lost")
     void deletedClaims() {
-        endsWell(ScriptedStory.CLAIMS_DELETED);
+        succeeds(ScriptedStory.CLAIMS_DELETED);
     }
 
-    /** The rule is no NodeRule, so mutation-seeds.txt has no line for it. */
+    /** This rule is not a NodeRule. For that reason, mutation-seeds.txt has no line for it. */
     @Test
     @DisplayName("E5 a guarantee breaks if pods without a StatefulSet are not counted")
     void orphanedPodsHaveToBeCounted() {
-        ReconciliationFactory blind = (observer, keeper, actor) -> new Reconciliation(
+        ReconciliationFactory blind = (observer, credentialsSource, executor) -> new Reconciliation(
                 observer,
-                keeper,
-                actor,
+                credentialsSource,
+                executor,
                 (cluster, seen, known, now) ->
                         Planner.plan(withoutPlan(cluster), withoutOrphans(seen), known, now, Set.of()));
-        assertThat(ScriptRunner.tell(ScriptedStory.PODS_ORPHANED_WHILE_SHRINKING, 1, blind, false)
+        assertThat(ScriptRunner.run(ScriptedStory.PODS_ORPHANED_WHILE_SHRINKING, 1, blind, false)
                         .failure())
                 .hasValueSatisfying(e -> assertThat(e).hasMessageStartingWith("DrainedBeforeRemoval:"));
     }
@@ -117,11 +117,11 @@ class ScriptedStoriesTest {
                 seen.upgrade());
     }
 
-    private static void endsWell(ScriptedStory story) {
+    private static void succeeds(ScriptedStory story) {
         Optional<String> failure = IntStream.rangeClosed(1, SEEDS)
                 .parallel()
                 .boxed()
-                .flatMap(seed -> ScriptRunner.tell(story, seed, ReconciliationFactory.REAL, false).failure().stream()
+                .flatMap(seed -> ScriptRunner.run(story, seed, ReconciliationFactory.REAL, false).failure().stream()
                         .map(e -> "with seed " + seed + ": " + e))
                 .findFirst();
         assertThat(failure).isEmpty();

@@ -12,23 +12,26 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Stories in which one rule stands between the operator and some harm: too rare in random stories. */
+/** Stories for situations that random stories rarely produce. In many of them, a single rule prevents a violation. */
 enum ScriptedStory {
-    /** Two of three first masters cannot start yet, and the user wants one: the first one elects nobody without them. */
-    FIRST_MASTERS_UNWANTED(spec("master: 3, data: 1"), d -> {
-        d.await("a place for master 1", world -> ScriptRunner.host(world, "es-master-1")
+    /**
+     * Two of the three initial masters cannot start yet, and the user scales down to one. The first master cannot form
+     * a cluster without them.
+     */
+    INITIAL_MASTERS_REMOVED(spec("master: 3, data: 1"), d -> {
+        d.await("master 1 scheduled", world -> ScriptRunner.host(world, "es-master-1")
                 .isPresent());
         d.loseHostOf("es-master-1");
-        d.await("a place for master 2", world -> ScriptRunner.host(world, "es-master-2")
+        d.await("master 2 scheduled", world -> ScriptRunner.host(world, "es-master-2")
                 .isPresent());
         d.loseHostOf("es-master-2");
-        d.pass(10_000);
+        d.advance(10_000);
         d.apply(spec("master: 1, data: 1"));
-        d.pass(120_000);
+        d.advance(120_000);
         d.bringHostsBack();
     }),
-    /** A node comes back and gets its shards the moment that the user wants it no more. */
-    NODE_UNWANTED_ON_ITS_WAY(spec("master: 1, data: 3"), d -> {
+    /** The user removes a restarted node just when it rejoins the cluster and recovers its shards. */
+    NODE_REMOVED_WHILE_JOINING(spec("master: 1, data: 3"), d -> {
         d.settle();
         d.index(2, 1);
         d.settle();
@@ -37,77 +40,77 @@ enum ScriptedStory {
         d.await("data 2 back", world -> world.member("es-data-2").isPresent());
         d.apply(spec("master: 1, data: 2", "update: {restartTrigger: now}"));
     }),
-    /** The only master is to be one of another name, and there is no room for two. */
+    /** The pool of the only master is renamed, and maxSurge does not allow a second master. */
     ONLY_MASTER_RENAMED(spec("master: 1, data: 2", "update: {maxSurge: 0}"), d -> {
         d.settle();
         d.apply(spec("masters: 1, data: 2", "update: {maxSurge: 0}"));
     }),
-    /** The Kubernetes node of the only copy is lost, and the user wants one data node fewer. */
-    ONLY_COPY_AWAY(spec("master: 1, data: 2"), d -> {
+    /** The Kubernetes node with the only copy of a shard fails, and the user removes that data node. */
+    ONLY_COPY_UNAVAILABLE(spec("master: 1, data: 2"), d -> {
         d.settle();
         d.index(2, 0);
         d.settle();
         d.loseHostOf("es-data-1");
-        d.pass(60_000);
+        d.advance(60_000);
         d.apply(spec("master: 1, data: 1"));
-        d.pass(240_000);
+        d.advance(240_000);
         d.bringHostsBack();
     }),
-    /** Two nodes are wanted no more, and the higher one may be about to come into the cluster. */
-    HIGHER_NODE_ON_ITS_WAY(spec("master: 1, data: 3"), d -> {
+    /** The user removes two nodes, and the one with the higher ordinal may be about to join the cluster. */
+    HIGHER_NODE_JOINING(spec("master: 1, data: 3"), d -> {
         d.settle();
         d.deletePod("es-data-2");
         d.await("data 2 gone", world -> ScriptRunner.host(world, "es-data-2").isEmpty());
-        d.await("a place for data 2", world -> ScriptRunner.host(world, "es-data-2")
+        d.await("data 2 scheduled", world -> ScriptRunner.host(world, "es-data-2")
                 .isPresent());
         d.loseHostOf("es-data-2");
         d.apply(spec("master: 1, data: 1"));
-        d.pass(180_000);
+        d.advance(180_000);
     }),
-    /** Two nodes give their shards away, and the higher one takes longer. */
+    /** Two nodes are drained, and the one with the higher ordinal takes longer. */
     HIGHER_NODE_SLOWER(spec("master: 1, data: 3"), d -> {
         d.settle();
         d.index(3, 0);
         d.settle();
         d.apply(spec("master: 1, data: 1"));
     }),
-    /** All data nodes are to be others, by an operator that was away when the user said so. */
+    /** The user renames the pool of all data nodes while the operator is stopped. */
     POOL_RENAMED(spec("master: 1, data: 2"), d -> {
         d.settle();
         d.stopOperator();
         d.apply(spec("master: 1, datas: 2"));
-        d.pass(40_000);
+        d.advance(40_000);
         d.startOperator();
     }),
-    /** Two pools lose a master each. */
-    TWO_MASTERS_UNWANTED(spec("master: 2, masters: 3, data: 1"), d -> {
+    /** Two pools are scaled down by one master each. */
+    TWO_MASTERS_REMOVED(spec("master: 2, masters: 3, data: 1"), d -> {
         d.settle();
         d.apply(spec("master: 1, masters: 2, data: 1"));
     }),
-    /** Two nodes that hold nothing share a role, and the budget would let both go. */
+    /** Two nodes without shards have the same role, and maxUnavailable would allow both to restart at once. */
     TIER_WITHOUT_SHARDS(spec("master: 1, data: 2, ingest: 2", "update: {maxUnavailable: 2}"), d -> {
         d.settle();
         d.stopOperator();
         d.apply(spec("master: 1, data: 2, ingest: 2", "update: {maxUnavailable: 2, restartTrigger: now}"));
-        d.pass(40_000);
+        d.advance(40_000);
         d.startOperator();
     }),
-    /** A shard takes long to move to a new node, and the user asks for a restart. */
+    /** A shard relocates slowly to a new node, and the user requests a restart. */
     SHARD_MOVES_SLOWLY(spec("master: 1, data: 2"), d -> {
         d.settle();
         d.index(4, 1);
         d.settle();
         d.apply(spec("master: 1, data: 3"));
-        d.await("a move", world -> isMoving(world));
-        d.pass(World.FACTS_LAST + 1_000);
+        d.await("a relocation", world -> isMoving(world));
+        d.advance(World.MAX_FACTS_AGE + 1_000);
         d.apply(spec("master: 1, data: 3", "update: {restartTrigger: now}"));
     }),
-    /** One of three masters leaves while the others are to be restarted. */
-    VOTE_MOVES_BEFORE_RESTART(spec("master+data: 3"), d -> {
+    /** One of three masters is removed while the others need a restart. */
+    VOTERS_CHANGE_BEFORE_RESTART(spec("master+data: 3"), d -> {
         d.settle();
         d.apply(spec("master+data: 2", "update: {restartTrigger: now}"));
     }),
-    /** A StatefulSet is deleted without its pods while the operator is away, and two of them are to leave. */
+    /** A StatefulSet is deleted without its pods while the operator is stopped, and two of the pods must be removed. */
     PODS_ORPHANED_WHILE_SHRINKING(spec("master: 1, data: 4"), d -> {
         d.settle();
         d.index(4, 0);
@@ -117,7 +120,7 @@ enum ScriptedStory {
         d.orphanPodsOf("es-data");
         d.startOperator();
     }),
-    /** The same when nothing else is to change. */
+    /** StatefulSets are deleted without their pods, and the spec does not change. */
     PODS_ORPHANED(spec("master: 3, data: 2"), d -> {
         d.settle();
         d.index(2, 1);
@@ -127,7 +130,7 @@ enum ScriptedStory {
         d.orphanPodsOf("es-data");
         d.startOperator();
     }),
-    /** The same with a pool that the spec no longer has. */
+    /** A StatefulSet is deleted without its pods, and the spec no longer has its pool. */
     PODS_OF_A_DROPPED_POOL_ORPHANED(spec("master: 1, data: 2"), d -> {
         d.settle();
         d.index(2, 0);
@@ -150,22 +153,22 @@ enum ScriptedStory {
         d.settle();
         d.await("no label", world -> ScriptedStory.allHave(world, null));
     }),
-    /** A container beside Elasticsearch never starts in any pod of a new cluster, until the user corrects its image. */
+    /** A sidecar container cannot start in any pod of a new cluster, until the user corrects its image. */
     HELPER_BROKEN_FROM_THE_START(withHelper("nowhere/help:1", "master: 3, data: 2"), d -> {
         assertThat(d.awaitStalled("NodesFailing")).contains("container help: ImagePullBackOff");
-        d.pass(180_000);
+        d.advance(180_000);
         d.apply(withHelper("help:1", "master: 3, data: 2"));
     }),
-    /** A change breaks it in a running cluster, and goes no further than to one node. */
+    /** A change breaks the sidecar container in a running cluster. The rollout stops after one node. */
     HELPER_BROKEN_LATER(withHelper("help:1", "master: 3, data: 3"), d -> {
         d.settle();
         d.index(2, 1);
         d.settle();
         d.apply(withHelper("nowhere/help:2", "master: 3, data: 3"));
         assertThat(d.awaitStalled("NodesFailing")).contains("container help: ImagePullBackOff");
-        d.pass(300_000);
+        d.advance(300_000);
         d.await(
-                "one node without its helper",
+                "exactly one pod with the broken sidecar",
                 world -> world.store().list(Pod.class).stream()
                                 .filter(p -> p.getSpec().getContainers().stream()
                                         .anyMatch(c -> c.getImage().startsWith("nowhere/")))
@@ -173,7 +176,7 @@ enum ScriptedStory {
                         == 1);
         d.apply(withHelper("help:3", "master: 3, data: 3"));
     }),
-    /** Clusters es-ingest and es-data were deleted, and their volumes have the names that pools of this one would use. */
+    /** Clusters es-ingest and es-data were deleted. Their volume claims have names that pools of this cluster need. */
     VOLUMES_OF_ANOTHER_CLUSTER(spec("master: 1, ingest+data: 1"), d -> {
         d.keepClaim("es-ingest", "data", 0);
         assertThat(d.awaitStalled("NameTaken")).contains("data-es-ingest-data-0 (of ElasticCluster es-ingest)");
@@ -188,7 +191,7 @@ enum ScriptedStory {
         d.awaitStalled("NameTaken");
         d.apply(spec("master: 1, ingest+data: 1, data: 2"));
     }),
-    /** The cluster is deleted and applied again, its masters under another name, and then under their old one. */
+    /** The cluster is deleted and applied again with a renamed master pool. Then the user restores the old name. */
     MASTERS_RENAMED_OVER_KEPT_VOLUMES(spec("master: 3, data: 1"), d -> {
         d.settle();
         d.applyAnew(spec("masters: 3, data: 1"));
@@ -196,7 +199,7 @@ enum ScriptedStory {
                 .contains("data-es-master-0, data-es-master-1, data-es-master-2", "es-masters-0");
         d.apply(spec("master: 3, data: 1"));
     }),
-    /** The same where the new masters have run before, and nobody knows what is on their volumes. */
+    /** The same, but a volume claim of the renamed master pool exists already, and its content is unknown. */
     MASTERS_RENAMED_OVER_VOLUMES_OF_BOTH(spec("master: 3, data: 1"), d -> {
         d.settle();
         d.keepClaim("es", "masters", 0);
@@ -205,7 +208,10 @@ enum ScriptedStory {
                 .contains("used by no node: data-es-master-0", "New, without the cluster state: data-es-masters-0");
         d.apply(spec("master: 3, data: 1"));
     }),
-    /** {@code kubectl delete pvc --all} while all nodes run, and an index has no replica: it may be away, but not lost. */
+    /**
+     * {@code kubectl delete pvc --all} while all nodes run. An index has no replica: it may be unavailable, but must
+     * not be lost.
+     */
     CLAIMS_DELETED(spec("master: 3, data: 3"), d -> {
         d.settle();
         d.index(2, 0);
@@ -217,7 +223,7 @@ enum ScriptedStory {
         d.settle();
         d.await("new volumes", ScriptedStory::noClaimIsDeleted);
     }),
-    /** Two of three masters lose their volumes at once, and somebody has copies of them. */
+    /** Two of three masters lose their volumes at once. The user later restores the volumes. */
     MASTERS_LOST(spec("master: 3, data: 1"), d -> {
         d.settle();
         List<Volume> lost = Stream.of("es-master-1", "es-master-2")
@@ -229,7 +235,7 @@ enum ScriptedStory {
                         "New, without the cluster state: data-es-master-1, data-es-master-2.");
         d.applyAnew(spec("master: 3, data: 1"), lost);
     }),
-    /** The cluster is deleted and applied again with one of its three masters, and then with all. */
+    /** The cluster is deleted and applied again with one of its three masters, and then with all three. */
     MASTERS_LEFT_OUT(spec("master: 3, data: 1"), d -> {
         d.settle();
         d.applyAnew(spec("master: 1, data: 1"));
@@ -245,12 +251,12 @@ enum ScriptedStory {
         this.script = script;
     }
 
-    /** The spec at the beginning. */
+    /** The initial spec. */
     String first() {
         return first;
     }
 
-    /** What happens then; at the end all must become as the last spec wants it. */
+    /** The steps of the story. After them, the cluster must converge to the last spec. */
     Consumer<ScriptRunner> script() {
         return script;
     }
@@ -272,7 +278,7 @@ enum ScriptedStory {
                 .anyMatch(Copy::isMoving);
     }
 
-    /** The same, with another container in each pod. */
+    /** A spec with a sidecar container in each pod. */
     private static String withHelper(String image, String pools) {
         return spec(pools)
                 .replace(
@@ -280,7 +286,7 @@ enum ScriptedStory {
                         "podTemplate: {spec: {containers: [{name: help, image: '" + image + "'}]}}, storage:");
     }
 
-    /** Pools, each named for its roles and with as many nodes, and further lines. */
+    /** Builds a spec from pools such as {@code master: 3} and more lines. A pool's name also gives its roles. */
     private static String spec(String pools, String... more) {
         StringBuilder yaml = new StringBuilder("version: 8.19.4\nnodePools:\n");
         for (String pool : pools.split(", ", -1)) {

@@ -6,11 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Files of seeds beside the tests: a line each, and after a # what it is for. */
+/** Reads the seed files in the test resources: one entry per line, with comments after a #. */
 final class SeedFiles {
     private SeedFiles() {}
 
-    /** The lines of a file, without what is for people only. */
+    /** Returns the lines of a file, without comments and empty lines. */
     static List<String> lines(String file) {
         try (InputStream in = SeedFiles.class.getResourceAsStream(file)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)

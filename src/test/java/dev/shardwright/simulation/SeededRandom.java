@@ -17,12 +17,12 @@ public final class SeededRandom {
         this.random = random;
     }
 
-    /** Separate random numbers for one part of the world: what happens there moves nothing elsewhere. */
-    public SeededRandom apart() {
+    /** Returns an independent generator for one part of the world, so that this part does not affect the others. */
+    public SeededRandom split() {
         return new SeededRandom(random.split());
     }
 
-    /** Whether something happens that happens in that many of a hundred cases. */
+    /** Returns true with this probability, in percent. */
     public boolean percent(int probability) {
         return probability > 0 && random.nextInt(PER_CENT) < probability;
     }
@@ -32,12 +32,12 @@ public final class SeededRandom {
         return random.nextInt(first, last + 1);
     }
 
-    /** One of a list. */
+    /** Returns a random element. */
     public <T> T pick(List<T> list) {
         return list.get(random.nextInt(list.size()));
     }
 
-    /** 22 characters, as Elasticsearch makes identities. */
+    /** Returns 22 random characters, like a UUID of Elasticsearch. */
     public String identity() {
         String letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
         StringBuilder identity = new StringBuilder();

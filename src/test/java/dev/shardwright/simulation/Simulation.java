@@ -1,7 +1,7 @@
 package dev.shardwright.simulation;
 
 import dev.shardwright.simulation.elasticsearch.Index;
-import dev.shardwright.simulation.guarantee.ForeignThingsSurvive;
+import dev.shardwright.simulation.guarantee.ForeignStateKept;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.FaultRates;
 import dev.shardwright.simulation.story.Story;
@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One story, told to its end: everything that happens follows from the seed. */
+/** Runs one story. The seed determines everything that happens. */
 public final class Simulation {
-    private static final long PATIENCE = 360_000;
-    private static final int ARRIVALS = 30_000;
+    private static final long MAX_WAIT = 360_000;
+    private static final int MAX_EVENT_DELAY = 30_000;
     private static final int INJECTED_FAULTS = 60_000;
-    /** Per cent of changes during which somebody deletes a StatefulSet and leaves its pods behind. */
+    /** The percentage of changes during which a user deletes a StatefulSet and orphans its pods. */
     private static final int ORPHANS = 10;
 
     private final World world;
@@ -32,63 +32,63 @@ public final class Simulation {
         // Separate random numbers: the other faults of a seed stay the same.
         this.orphans = new SeededRandom(seed ^ 0x0fa4);
         this.story = story;
-        this.world = new World(random.apart(), story.first(), random.percent(60), factory, traced);
+        this.world = new World(random.split(), story.first(), random.percent(60), factory, traced);
         this.loop = new EventLoop(world);
         this.injector = new FaultInjector(world);
     }
 
     /**
-     * How a story ended.
+     * The result of a story.
      *
-     * @param failure what went wrong; empty when nothing did
-     * @param trace   what happened, if it was to be kept
+     * @param failure the failure; empty if the story succeeded
+     * @param trace   the trace, if tracing was on
      */
-    public record Ending(Optional<Throwable> failure, List<String> trace, World world) {
-        /** Of a story that is told now. */
-        static Ending of(World world, Runnable story) {
+    public record Result(Optional<Throwable> failure, List<String> trace, World world) {
+        /** Runs the story and returns its result. */
+        static Result of(World world, Runnable story) {
             Optional<Throwable> failure = Optional.empty();
             try {
                 story.run();
             } catch (RuntimeException e) {
                 failure = Optional.of(e);
             }
-            return new Ending(failure, world.trace().lines(), world);
+            return new Result(failure, world.trace().lines(), world);
         }
     }
 
-    /** Tells a story with the random numbers of a seed. */
-    public static Ending run(long seed, Story story, ReconciliationFactory factory, boolean traced) {
+    /** Runs a story with the random numbers of a seed. */
+    public static Result run(long seed, Story story, ReconciliationFactory factory, boolean traced) {
         Simulation simulation = new Simulation(seed, story, factory, traced);
-        return Ending.of(simulation.world, simulation::tell);
+        return Result.of(simulation.world, simulation::runChapters);
     }
 
-    private void tell() {
-        world.trace().say("user", "applies ", story.first().nodePools());
+    private void runChapters() {
+        world.trace().log("user", "applies ", story.first().nodePools());
         world.operator().start();
-        world.clock().after(random.between(0, ARRIVALS), this::indices);
+        world.clock().after(random.between(0, MAX_EVENT_DELAY), this::indices);
         for (Story.Chapter chapter : story.chapters()) {
             if (chapter.patient()) {
-                loop.until(PATIENCE);
+                loop.until(MAX_WAIT);
             }
-            loop.pass(chapter.pause());
-            become(chapter.faultRates());
-            world.trace().say("user", chapter.what(), ", faultRates ", chapter.faultRates());
+            loop.advance(chapter.pause());
+            setFaultRates(chapter.faultRates());
+            world.trace().log("user", chapter.what(), ", faultRates ", chapter.faultRates());
             world.trace().count(chapter.edit());
             world.edit(chapter.spec());
             if (orphans.percent(ORPHANS)) {
-                world.clock().after(orphans.between(0, ARRIVALS / 2), this::orphanPods);
+                world.clock().after(orphans.between(0, MAX_EVENT_DELAY / 2), this::orphanPods);
             }
         }
-        // Until everything that was to befall the world has befallen it.
-        loop.pass(story.isCalm() ? ARRIVALS : INJECTED_FAULTS);
+        // Wait until all scheduled events and faults have happened.
+        loop.advance(story.isCalm() ? MAX_EVENT_DELAY : INJECTED_FAULTS);
         loop.end();
     }
 
-    /** A user's indices, and an administrator's settings. */
+    /** Creates a user's indices, and sometimes an administrator's exclusions. */
     private void indices() {
         int count = random.between(1, 3);
-        // What the operator read a moment ago cannot know of them.
-        world.disturb(User.NEWS);
+        // The operator's latest facts do not contain these indices yet.
+        world.disturb(User.MAX_SHARD_FACTS_AGE);
         for (int i = 0; i < count; i++) {
             world.elasticsearch()
                     .routing()
@@ -102,15 +102,15 @@ public final class Simulation {
                             Map.of()));
         }
         if (random.percent(30)) {
-            world.elasticsearch().routing().allocation().settings().put("exclude._name", ForeignThingsSurvive.STRANGER);
+            world.elasticsearch().routing().allocation().settings().put("exclude._name", ForeignStateKept.FOREIGN_NODE);
         }
         if (random.percent(30)) {
-            world.elasticsearch().votes().excludeStranger(ForeignThingsSurvive.STRANGER);
+            world.elasticsearch().votes().excludeAbsentNode(ForeignStateKept.FOREIGN_NODE);
         }
     }
 
-    private void become(FaultRates faultRates) {
-        loop.become(faultRates);
+    private void setFaultRates(FaultRates faultRates) {
+        loop.setFaultRates(faultRates);
         for (int i = 0; i < faultRates.lostHosts(); i++) {
             world.clock().after(random.between(0, INJECTED_FAULTS), this::loseHost);
         }
@@ -131,7 +131,7 @@ public final class Simulation {
         }
     }
 
-    /** The operator is away in half of the cases. */
+    /** In half of the cases, the operator also crashes. */
     private void orphanPods() {
         List<StatefulSet> sets = world.store().list(StatefulSet.class);
         if (!sets.isEmpty()) {
@@ -142,7 +142,7 @@ public final class Simulation {
         }
     }
 
-    /** Not one that a deleted StatefulSet left behind: if the spec has dropped its pool, only a user can bring it back. */
+    /** Never deletes an orphaned pod: if the spec no longer has its pool, only a user can bring it back. */
     private void deletePod() {
         List<Pod> pods = world.store().list(Pod.class).stream()
                 .filter(pod -> !pod.getMetadata().getOwnerReferences().isEmpty())

@@ -21,18 +21,18 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The real pass in a simulated world, many times over. {@code -Dsimulation.seed=7} tells the story of one seed,
- * {@code -Dsimulation.runs=100000} so many from there.
+ * Runs the real reconcile in many simulated worlds. {@code -Dsimulation.seed=7} runs the story of one seed. {@code
+ * -Dsimulation.runs=100000} runs this number of seeds, starting from that seed.
  */
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
-    /** So many stories have every edit and every fault. */
+    /** With this number of stories, every edit and every fault occurs. */
     private static final int MANY = 2_000;
 
     @Test
-    @DisplayName("every guarantee holds in every story, and many stories leave nothing out")
+    @DisplayName("every guarantee holds in every story, and a full run covers every edit and fault")
     void guaranteesHold() {
         long first = Long.getLong("simulation.seed", 1);
         long runs = Long.getLong("simulation.runs", Long.getLong("simulation.seed") == null ? Stories.outOf(MANY) : 1);
@@ -45,7 +45,7 @@ class SimulationTest {
     }
 
     @Test
-    @DisplayName("seeds that once found a bug do not find it again, told at length or in brief")
+    @DisplayName("seeds that once found a bug succeed, as long and as short stories")
     void regressionSeeds() {
         check(regressions(), seed -> Story.any(new SeededRandom(seed)));
         check(regressions(), seed -> Story.brief(new SeededRandom(seed)));
@@ -60,10 +60,10 @@ class SimulationTest {
         Map<Enum<?>, Integer> happened = new ConcurrentHashMap<>();
         Optional<Long> failed = seeds.parallel()
                 .filter(seed -> {
-                    Simulation.Ending ending =
+                    Simulation.Result result =
                             Simulation.run(seed, stories.apply(seed), ReconciliationFactory.REAL, false);
-                    ending.world().trace().counts().forEach((what, count) -> happened.merge(what, count, Integer::sum));
-                    return ending.failure().isPresent();
+                    result.world().trace().counts().forEach((what, count) -> happened.merge(what, count, Integer::sum));
+                    return result.failure().isPresent();
                 })
                 .boxed()
                 .findFirst();

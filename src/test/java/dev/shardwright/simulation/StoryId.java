@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentMap;
  * @param seed     the seed of its random numbers
  */
 record StoryId(Optional<ScriptedStory> scripted, long seed) {
-    private static final ConcurrentMap<StoryId, Boolean> ENDS_WELL = new ConcurrentHashMap<>();
+    private static final ConcurrentMap<StoryId, Boolean> SUCCEEDS = new ConcurrentHashMap<>();
 
-    /** By its name: a seed, or a scripted story and a seed, as in {@code TIER_WITHOUT_SHARDS/3}. */
+    /** Parses a seed, or a scripted story and a seed, as in {@code TIER_WITHOUT_SHARDS/3}. */
     static StoryId of(String name) {
         int slash = name.indexOf('/');
         Optional<ScriptedStory> scripted =
@@ -25,22 +25,22 @@ record StoryId(Optional<ScriptedStory> scripted, long seed) {
         return new StoryId(scripted, Long.parseLong(name.substring(slash + 1)));
     }
 
-    /** Whether all guarantees hold in it, and all is well at its end, with every rule in force. */
-    boolean endsWell() {
-        return ENDS_WELL.computeIfAbsent(
-                this, storyId -> storyId.tell(Set.of(), false).failure().isEmpty());
+    /** Whether all guarantees hold and the cluster converges when all rules are on. */
+    boolean succeeds() {
+        return SUCCEEDS.computeIfAbsent(
+                this, storyId -> storyId.run(Set.of(), false).failure().isEmpty());
     }
 
-    /** The guarantee that it breaks without these rules; empty when none. */
+    /** The guarantee that the story violates without these rules, if any. */
     Optional<String> breaks(Set<NodeRule> off) {
-        return tell(off, false).failure().filter(Violation.class::isInstance).map(failure -> ((Violation) failure)
+        return run(off, false).failure().filter(Violation.class::isInstance).map(failure -> ((Violation) failure)
                 .guarantee());
     }
 
-    /** Tells it by an operator without these rules. */
-    Simulation.Ending tell(Set<NodeRule> off, boolean traced) {
+    /** Runs the story with these rules turned off. */
+    Simulation.Result run(Set<NodeRule> off, boolean traced) {
         ReconciliationFactory factory = ReconciliationFactory.without(off);
-        return scripted.map(story -> ScriptRunner.tell(story, seed, factory, traced))
+        return scripted.map(story -> ScriptRunner.run(story, seed, factory, traced))
                 .orElseGet(() -> Simulation.run(seed, Story.any(new SeededRandom(seed)), factory, traced));
     }
 

@@ -9,21 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What happened, line by line. Kept only when somebody is going to read it: a failed seed is run again for it. */
+/** The log of a story. Lines are recorded only on request: a failed seed is run again to record them. */
 public final class Trace {
     private final VirtualClock clock;
     private final boolean kept;
     private final List<String> lines = new ArrayList<>();
     private final Map<Enum<?>, Integer> counts = new HashMap<>();
 
-    /** A trace that is kept, or not. */
     public Trace(VirtualClock clock, boolean kept) {
         this.clock = clock;
         this.kept = kept;
     }
 
-    /** Who did what: pieces that make a sentence one after the other. */
-    public void say(String who, Object... what) {
+    /** Adds a line with the actor and the concatenated parts of the message. */
+    public void log(String who, Object... what) {
         if (kept) {
             Duration at = Duration.ofMillis(clock.now());
             lines.add("%3d:%02d.%03d %-13s ".formatted(at.toMinutes(), at.toSecondsPart(), at.toMillisPart(), who)
@@ -31,22 +30,21 @@ public final class Trace {
         }
     }
 
-    /** A fault has happened, or a change of the user's. */
+    /** Counts a fault or a user's edit. */
     public void count(Enum<?> what) {
         counts.merge(what, 1, Integer::sum);
     }
 
-    /** How often what was counted has happened. */
+    /** How often each fault and each edit has occurred. */
     public Map<Enum<?>, Integer> counts() {
         return Map.copyOf(counts);
     }
 
-    /** Whether lines are kept: what is costly to say is left unsaid otherwise. */
+    /** Whether lines are recorded. If not, callers can skip building expensive messages. */
     public boolean isKept() {
         return kept;
     }
 
-    /** All lines. */
     public List<String> lines() {
         return List.copyOf(lines);
     }

@@ -6,18 +6,16 @@ public final class Violation extends RuntimeException {
 
     private final String guarantee;
 
-    /** Names the guarantee, and what was seen instead. */
     public Violation(String guarantee, String message) {
         this(guarantee, message, null);
     }
 
-    /** The same, and what led to it. */
     public Violation(String guarantee, String message, Throwable cause) {
         super(guarantee + ": " + message, cause);
         this.guarantee = guarantee;
     }
 
-    /** Its name. */
+    /** The name of the guarantee. */
     public String guarantee() {
         return guarantee;
     }

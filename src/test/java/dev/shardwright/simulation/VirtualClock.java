@@ -38,7 +38,7 @@ public final class VirtualClock implements InstantSource {
         after(delay.toMillis(), what);
     }
 
-    /** Lets the next event happen. Returns false if there is none until then: then {@code until} is the time. */
+    /** Runs the next event. If no event is due by {@code until}, sets the time to {@code until} and returns false. */
     public boolean next(long until) {
         Event event = events.peek();
         if (event == null || event.at > until) {
@@ -51,11 +51,14 @@ public final class VirtualClock implements InstantSource {
         return true;
     }
 
-    /** Lets time pass, with all events in it. An event can do this, too: later ones then happen during it. */
+    /**
+     * Advances the time and runs all events that become due. An event may call this too: later events then run inside
+     * it.
+     */
     public void advance(Duration time) {
         long until = now + time.toMillis();
         while (next(until)) {
-            // the event has happened
+            // next() has run the event
         }
     }
 }

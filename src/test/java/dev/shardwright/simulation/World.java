@@ -21,7 +21,7 @@ import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Optional;
 
-/** One Kubernetes, one Elasticsearch, one operator, one user. Everything that happens in it follows from the seed. */
+/** One Kubernetes cluster, one Elasticsearch cluster, one operator and one user. The seed determines all events. */
 public final class World {
     private static final int HOSTS = 8;
 
@@ -42,15 +42,15 @@ public final class World {
     private final Guarantees guarantees;
     private long calmSince;
     private long editedAt;
-    private long sleptUntil = Long.MIN_VALUE / 2;
+    private long hibernatedUntil = Long.MIN_VALUE / 2;
 
-    /** What a plan is made of may be this old, in milliseconds, and a little more when it is acted on. */
-    public static final long FACTS_LAST = 21_000;
+    /** The maximum age of the facts behind a plan, in milliseconds, with a margin for executing the plan. */
+    public static final long MAX_FACTS_AGE = 21_000;
 
-    /** So long after an edit (milliseconds) the operator has it, if it runs. */
+    /** A running operator sees an edit within this number of milliseconds. */
     private static final long SEEN = 6_000;
 
-    /** A world in which nobody has applied anything but the resource. */
+    /** Creates a world that contains only the ElasticCluster resource. */
     public World(
             SeededRandom random,
             ElasticClusterSpec spec,
@@ -58,20 +58,20 @@ public final class World {
             ReconciliationFactory factory,
             boolean traced) {
         trace = new Trace(clock, traced);
-        interruptions = new Interruptions(random.apart(), trace);
+        interruptions = new Interruptions(random.split(), trace);
         resource = new SimResource(spec);
-        elasticsearch = new SimElasticsearch(clock, random.apart(), trace);
-        api = new SimApi(clock, random.apart(), trace, elasticsearch, SimResource.NAME, knowsShutdowns);
-        deletions = new Deletions(clock, random.apart(), store);
-        new StatefulSetController(clock, random.apart(), store, deletions);
-        new VolumeResizer(clock, random.apart(), store);
-        kubelets = new Kubelets(clock, random.apart(), trace, store, hosts, volumes, elasticsearch);
+        elasticsearch = new SimElasticsearch(clock, random.split(), trace);
+        api = new SimApi(clock, random.split(), trace, elasticsearch, SimResource.NAME, knowsShutdowns);
+        deletions = new Deletions(clock, random.split(), store);
+        new StatefulSetController(clock, random.split(), store, deletions);
+        new VolumeResizer(clock, random.split(), store);
+        kubelets = new Kubelets(clock, random.split(), trace, store, hosts, volumes, elasticsearch);
         writer = new Writer(clock, elasticsearch, volumes);
         guarantees = new Guarantees(this);
         kubernetes = new SimKubernetes(store, deletions, interruptions, guarantees, trace);
         operator = new SimOperator(
                 clock,
-                random.apart(),
+                random.split(),
                 trace,
                 store,
                 kubernetes,
@@ -80,7 +80,7 @@ public final class World {
                 hosts,
                 resource,
                 factory,
-                guarantees::passed);
+                guarantees::reconciled);
         store.watch((kind, object, gone) -> {
             if (object instanceof PersistentVolumeClaim claim) {
                 if (gone) {
@@ -92,12 +92,10 @@ public final class World {
         });
     }
 
-    /** Virtual time. */
     public VirtualClock clock() {
         return clock;
     }
 
-    /** What happened. */
     public Trace trace() {
         return trace;
     }
@@ -117,42 +115,39 @@ public final class World {
         return volumes;
     }
 
-    /** What breaks into the operator's effects. */
+    /** Injects API errors and crashes into the operator's calls. */
     public Interruptions interruptions() {
         return interruptions;
     }
 
-    /** The truth about Elasticsearch. */
+    /** The real state of Elasticsearch. */
     public SimElasticsearch elasticsearch() {
         return elasticsearch;
     }
 
-    /** The door to it, with its faults. */
+    /** The Elasticsearch API that the operator calls, with injected faults. */
     public SimApi api() {
         return api;
     }
 
-    /** How objects go. */
     public Deletions deletions() {
         return deletions;
     }
 
-    /** Where pods run. */
     public Kubelets kubelets() {
         return kubelets;
     }
 
-    /** The door to Kubernetes. */
+    /** The Kubernetes API that the operator calls. */
     public SimKubernetes kubernetes() {
         return kubernetes;
     }
 
-    /** What the user wants. */
+    /** The ElasticCluster resource. */
     public SimResource resource() {
         return resource;
     }
 
-    /** The operator. */
     public SimOperator operator() {
         return operator;
     }
@@ -162,7 +157,6 @@ public final class World {
         return writer;
     }
 
-    /** What must hold. */
     public Guarantees guarantees() {
         return guarantees;
     }
@@ -177,34 +171,34 @@ public final class World {
     /** The user applies another spec. */
     public void edit(ElasticClusterSpec spec) {
         if (resource.live().getSpec().hibernate()) {
-            sleptUntil = clock.now() + SEEN;
+            hibernatedUntil = clock.now() + SEEN;
         }
         editedAt = clock.now();
         resource.edit(spec);
         operator.specChanged();
     }
 
-    /** Whether an operator that runs has seen the spec as it is. */
+    /** Whether a running operator has seen the current spec. */
     public boolean isSpecSeen() {
         return clock.now() - editedAt > SEEN;
     }
 
-    /** Whether nothing is under way any more that was begun for an earlier spec. */
+    /** Whether all actions that began for an earlier spec have ended. */
     public boolean isSpecSettled() {
-        return clock.now() - editedAt > SEEN + FACTS_LAST;
+        return clock.now() - editedAt > SEEN + MAX_FACTS_AGE;
     }
 
-    /** Whether the user wants the cluster to sleep, or did so a moment ago. */
+    /** Whether the spec requests hibernation, or did until a moment ago. */
     public boolean mayHibernate() {
-        return resource.live().getSpec().hibernate() || clock.now() < sleptUntil;
+        return resource.live().getSpec().hibernate() || clock.now() < hibernatedUntil;
     }
 
-    /** Somebody else than the operator breaks something: for so long (milliseconds) nobody can be expected to know. */
+    /** Records an external disturbance that the operator may not detect for this number of milliseconds. */
     public void disturb(long unknownFor) {
         calmSince = Math.max(calmSince, clock.now() + unknownFor);
     }
 
-    /** Whether all that others broke can be known by now. */
+    /** Whether the operator has had time to detect all external disturbances. */
     public boolean isCalm() {
         return clock.now() >= calmSince;
     }

@@ -14,7 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster that the settings name. */
+/** A client for the cluster in the settings. */
 final class Elasticsearch {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -24,7 +24,7 @@ final class Elasticsearch {
     private final Duration timeout;
     private final HttpClient client;
 
-    /** What it answered. */
+    /** A response of Elasticsearch. */
     record Answer(int status, JsonNode body) {
         boolean isGood() {
             return status < 300;
@@ -58,17 +58,17 @@ final class Elasticsearch {
         return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A request of Kibana itself. */
+    /** Sends a request with Kibana's own credentials. */
     Answer send(String method, String path, Object body) throws IOException {
         return send(own, method, path, body);
     }
 
-    /** A request of a user of Kibana, with the credentials that came from there. */
+    /** Sends a request with the credentials of a Kibana user. */
     Answer sendAs(String authorization, String method, String path, Object body) throws IOException {
         return send(Optional.of(authorization), method, path, body);
     }
 
-    /** The first host that can be reached answers. */
+    /** Returns the response of the first reachable host. */
     private Answer send(Optional<String> authorization, String method, String path, Object body) throws IOException {
         IOException failure = new IOException("elasticsearch.hosts is empty");
         for (String host : hosts) {

@@ -14,7 +14,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Encrypts attributes of saved objects with the first key, and decrypts them with any. The format is its own. */
+/**
+ * Encrypts attributes of saved objects with the first key, and decrypts them with any key. The format is specific to
+ * the stand-in.
+ */
 final class Encryption {
     private static final int NONCE = 12;
     private static final int TAG_BITS = 128;
@@ -57,7 +60,7 @@ final class Encryption {
                 return Optional.of(new String(
                         cipher(Cipher.DECRYPT_MODE, key, nonce, id).doFinal(content), StandardCharsets.UTF_8));
             } catch (AEADBadTagException anotherKey) {
-                // The next one may fit.
+                // Try the next key.
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException(e);
             }

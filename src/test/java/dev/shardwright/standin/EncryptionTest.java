@@ -14,7 +14,7 @@ class EncryptionTest {
     private static final String PLUGIN = "xpack.encryptedSavedObjects.";
 
     @Test
-    @DisplayName("the key, and a later one that knows the earlier, decrypt; another key does not")
+    @DisplayName("the original key decrypts, also from decryptionOnlyKeys; another key does not")
     void keys() {
         JsonNode first = TextNode.valueOf("a".repeat(32));
         JsonNode second = TextNode.valueOf("b".repeat(32));

@@ -2,7 +2,7 @@ package dev.shardwright.standin;
 
 import java.io.Serial;
 
-/** Kibana ends with this message and this exit code. */
+/** Kibana exits with this message and this exit code. */
 final class Fatal extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

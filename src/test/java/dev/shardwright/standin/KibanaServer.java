@@ -78,7 +78,7 @@ final class KibanaServer implements AutoCloseable {
                 "INFO ", "http.server.Preboot", "http server running at " + (tls ? "https" : "http") + ":/" + address);
     }
 
-    /** Takes no new connections, and waits for the requests that it has begun. */
+    /** Stops accepting connections, and waits for the requests in progress. */
     @Override
     public void close() {
         server.stop((int) settings.duration("server.shutdownTimeout", SHUTDOWN).toSeconds());
@@ -114,7 +114,7 @@ final class KibanaServer implements AutoCloseable {
             return new Answer(status.code(), status.body());
         }
         if (!state.get().isStarted()) {
-            // From 8.0 on, a page says so with a good code: a probe of it would take Kibana for ready.
+            // From 8.0 on, pages return 200 during startup: a probe of a page would report Kibana as ready.
             boolean isPage = version.isAtLeast(8, 0) && List.of("/", "/login").contains(path.get());
             return Answer.error(isPage ? 200 : 503, "Service Unavailable", "Kibana server is not ready yet");
         }
@@ -147,7 +147,7 @@ final class KibanaServer implements AutoCloseable {
                 : rest.isEmpty() ? create(body) : notFound();
     }
 
-    /** The path below server.basePath. It is in the requests only if Kibana has to take it off. */
+    /** The path below server.basePath. Requests contain the base path only with server.rewriteBasePath. */
     private Optional<String> path(String path) {
         String base = settings.text("server.basePath")
                 .filter(b -> settings.flag("server.rewriteBasePath"))

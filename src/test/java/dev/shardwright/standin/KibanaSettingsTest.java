@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The stand-in takes and refuses the settings that a Kibana of its version takes and refuses. */
+/** The stand-in accepts and rejects the same settings as a Kibana of its version. */
 class KibanaSettingsTest {
     private static final int OK = 0;
     private static final int UNKNOWN_KEYS = 64;
@@ -56,7 +56,7 @@ class KibanaSettingsTest {
     }
 
     @Test
-    @DisplayName("the environment wins over kibana.yml, which can refer to it")
+    @DisplayName("environment variables override kibana.yml, and kibana.yml can refer to them")
     void sources() throws IOException {
         String yaml = "{elasticsearch.username: '${USER_OF_KIBANA}', elasticsearch.password: file, server.name: file}";
 
@@ -70,7 +70,7 @@ class KibanaSettingsTest {
 
     /** Kubernetes sets such a variable for each Service, here for one with the name server. */
     @Test
-    @DisplayName("a variable of a Service is taken as a setting")
+    @DisplayName("a variable of a Service is read as a setting")
     void variableOfService() throws IOException {
         Settings settings = read("9.5.3", "{}", Map.of("SERVER_PORT", "tcp://10.96.0.7:5601"));
 

@@ -11,8 +11,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 
 /**
- * Behaves towards Kubernetes, Elasticsearch and an operator as Kibana's documentation and source say, and shows no pages. The
- * end-to-end tests run it where no image of Kibana can be had. It has never been compared with a real Kibana.
+ * Behaves towards Kubernetes, Elasticsearch and an operator as Kibana's documentation and source describe. It has no
+ * user interface. The end-to-end tests run it where no Kibana image is available. It has never been compared with a
+ * real Kibana.
  */
 public final class KibanaStandIn {
     private static final int CHECK_INTERVAL = 2500;
@@ -59,7 +60,7 @@ public final class KibanaStandIn {
                 "Waiting until all Elasticsearch nodes are compatible with Kibana before"
                         + " starting saved objects migrations...");
         while (true) {
-            State now = look();
+            State now = checkElasticsearch();
             if (now.level() != state.level() || !now.summary().equals(state.summary())) {
                 log(now.level() == Level.AVAILABLE ? "INFO " : "ERROR", "status", now.summary());
             }
@@ -68,7 +69,7 @@ public final class KibanaStandIn {
         }
     }
 
-    private State look() {
+    private State checkElasticsearch() {
         boolean isStarted = state.isStarted();
         try {
             Elasticsearch.Answer nodes = elasticsearch.send(

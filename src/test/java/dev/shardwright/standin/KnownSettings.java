@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which settings a version of Kibana knows. Those that an operator writes are listed one by one, those of other plugins by
- * the plugin's name only. {@code name<8.0} is gone in 8.0, {@code name>=9.5} is new in 9.5, and {@code name.*} stands for all
- * settings below it.
+ * Which settings a version of Kibana knows. Those that an operator writes are listed one by one, those of other plugins
+ * by the plugin's name only. {@code name<8.0} is gone in 8.0, {@code name>=9.5} is new in 9.5, and {@code name.*}
+ * stands for all settings below it.
  */
 final class KnownSettings {
     private static final Map<String, List<String>> PLUGINS = new TreeMap<>();
@@ -59,7 +59,7 @@ final class KnownSettings {
         PLUGINS.put(name, Arrays.asList(settings.split(" ", -1)));
     }
 
-    /** Ends Kibana if one of the keys is unknown. */
+    /** Throws {@link Fatal} if one of the keys is unknown. */
     void check(Iterable<String> keys) {
         List<String> unknown = new ArrayList<>();
         for (String key : keys) {
@@ -78,7 +78,7 @@ final class KnownSettings {
         }
     }
 
-    /** The variables by which the official image's start script takes settings, with the setting of each. */
+    /** Maps the environment variables that the official image's start script reads to their settings. */
     Map<String, String> variables() {
         return PLUGINS.keySet().stream()
                 .flatMap(this::existing)
@@ -108,7 +108,7 @@ final class KnownSettings {
                 : setting.equals(known);
     }
 
-    /** The name without its versions, if this version has it. */
+    /** The name without its version bound, if the entry applies to this version. */
     private Stream<String> existing(String entry) {
         String[] parts = entry.split("<|>=", -1);
         if (parts.length == 1) {

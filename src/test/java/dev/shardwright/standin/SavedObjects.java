@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Connectors in the index of saved objects. The index has the name of the version that made it, the alias {@code .kibana}, and
- * one more alias for each version that has taken it over.
+ * Connectors in the index of saved objects. The index is named after the version that created it. It has the alias
+ * {@code .kibana}, and one more alias for each version that has migrated it.
  */
 final class SavedObjects {
     private static final String ALIAS = ".kibana";
@@ -20,7 +20,7 @@ final class SavedObjects {
     private final Version version;
     private final Encryption encryption;
 
-    /** One of them, as it is stored. */
+    /** A connector as it is stored. */
     record Connector(String id, String type, String name, String secrets) {}
 
     SavedObjects(Elasticsearch elasticsearch, Version version, Encryption encryption) {
@@ -29,7 +29,7 @@ final class SavedObjects {
         this.encryption = encryption;
     }
 
-    /** Makes the index, or takes over that of an older version. After a newer version, Kibana ends. */
+    /** Creates the index, or migrates the index of an older version. Kibana exits if a newer version has used it. */
     void migrate() throws IOException {
         String own = ALIAS + "_" + version;
         Optional<Map.Entry<String, JsonNode>> current = good(elasticsearch.send("GET", "/" + ALIAS + "*/_alias", null))
@@ -101,7 +101,7 @@ final class SavedObjects {
         return answer.status() == 404 ? Optional.empty() : Optional.of(connector(good(answer)));
     }
 
-    /** Its secrets, if one of the keys of this Kibana opens them. */
+    /** The connector's secrets, if one of the keys of this Kibana decrypts them. */
     Optional<String> secrets(Connector connector) {
         return encryption.decrypt(connector.id(), connector.secrets());
     }

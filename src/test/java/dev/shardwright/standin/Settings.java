@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
 /**
- * The settings of one start, by their full names. The environment wins over kibana.yml. There is no keystore: the operator
- * writes secure settings to kibana.yml.
+ * The settings of one start, by their full names. Environment variables override kibana.yml. There is no keystore: the
+ * operator writes secure settings to kibana.yml.
  */
 record Settings(Map<String, JsonNode> values) {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -33,7 +33,7 @@ record Settings(Map<String, JsonNode> values) {
         values = Map.copyOf(values);
     }
 
-    /** Reads them, and ends Kibana if it would not start with them. */
+    /** Reads the settings. Throws {@link Fatal} if Kibana would not start with them. */
     static Settings read(Path file, Map<String, String> environment, Version version) throws IOException {
         Map<String, JsonNode> values = new TreeMap<>();
         flatten("", new YAMLMapper().readTree(Files.readString(file)), environment, values);
@@ -63,7 +63,7 @@ record Settings(Map<String, JsonNode> values) {
         }
     }
 
-    /** Kibana takes a variable for JSON if it can. */
+    /** Kibana parses the value of a variable as JSON if possible. */
     private static JsonNode json(String value) {
         try {
             JsonNode parsed = JSON.readTree(value);
@@ -166,7 +166,7 @@ record Settings(Map<String, JsonNode> values) {
         return text(OBJECTS + ".encryptionKey");
     }
 
-    /** Keys of earlier times, which only decrypt. */
+    /** Earlier keys, which are used only to decrypt. */
     List<String> oldEncryptionKeys() {
         return list(OBJECTS + "." + OLD_KEYS);
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 
-/** What {@code GET /api/status} answers. It depends on the version, on the state of Elasticsearch, and on who asks. */
+/** The response to {@code GET /api/status}. It depends on the version, the state of Elasticsearch and the caller. */
 record StatusAnswer(int code, ObjectNode body) {
     private static final int UNAUTHORIZED = 401;
     private static final int UNAVAILABLE = 503;
@@ -20,14 +20,14 @@ record StatusAnswer(int code, ObjectNode body) {
         }
     }
 
-    /** Who asks: nobody known, a user, or one with the cluster privilege {@code monitor}. */
+    /** An unauthenticated caller, a user, or a user with the cluster privilege {@code monitor}. */
     enum Caller {
         ANONYMOUS,
         USER,
         MONITOR
     }
 
-    /** What Kibana knows about itself. {@code isStarted} means that the saved objects are migrated. */
+    /** The state of Kibana. {@code isStarted} means that the saved objects are migrated. */
     record State(boolean isStarted, Level level, String summary) {}
 
     /** @param format the query of the request, for example {@code v7format=true} */
@@ -68,7 +68,7 @@ record StatusAnswer(int code, ObjectNode body) {
         return body;
     }
 
-    /** An error as all paths of Kibana answer it. */
+    /** An error body in the format that all Kibana endpoints use. */
     static ObjectNode error(int code, String error, String message) {
         return JsonNodeFactory.instance
                 .objectNode()

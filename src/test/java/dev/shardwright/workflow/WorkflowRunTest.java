@@ -92,7 +92,7 @@ class WorkflowRunTest {
     }
 
     @Test
-    void whatIsStoredAlreadyIsNotWrittenAgain() {
+    void unchangedStatusIsNotWrittenAgain() {
         assertThat(run(run -> {
                     run.write("1");
                     run.write("1");
@@ -103,7 +103,7 @@ class WorkflowRunTest {
     }
 
     @Test
-    void oneThatWaitsSaysSoAndBeginsAgain() {
+    void waitingWorkflowWritesItsReasonAndRestarts() {
         Runnable waits = once(new WaitingException(SnapshotReason.Waiting, "rain"));
         assertThat(run(run -> {
                     log.add("begins with " + run.resource().getStatus());
@@ -115,7 +115,7 @@ class WorkflowRunTest {
     }
 
     @Test
-    void oneThatWaitsCanSayWhenItBeginsAgain() {
+    void waitingWorkflowCanSetItsRestartDelay() {
         Runnable waits = once(new WaitingException(SnapshotReason.Waiting, "rain"));
         run(run -> {
             run.repeatAfter(Duration.ofSeconds(4));
@@ -126,7 +126,7 @@ class WorkflowRunTest {
     }
 
     @Test
-    void oneStepIsRepeatedByItself() {
+    void retryRepeatsOnlyOneStep() {
         Runnable waits = once(new WaitingException(SnapshotReason.Waiting, "rain"));
         run(run -> {
             run.write("1");
@@ -152,14 +152,14 @@ class WorkflowRunTest {
     }
 
     @Test
-    void anErrorIsReportedAndItBeginsAgain() {
+    void errorIsReportedAndTheWorkflowRestarts() {
         Runnable fails = once(new IllegalStateException("a bug"));
         assertThat(run(run -> fails.run())).isTrue();
         assertThat(log).containsExactly("reports a bug", "sleeps 3");
     }
 
     @Test
-    void smallStepsAreWrittenTogether() {
+    void progressIsWrittenAtMostEveryTenSeconds() {
         run(run -> {
             for (int percent = 0; percent < 25; percent++) {
                 run.progress(percent + " %");
@@ -172,7 +172,7 @@ class WorkflowRunTest {
     }
 
     @Test
-    void aStoppedOneWritesNothingMore() {
+    void stoppedWorkflowWritesNothing() {
         assertThat(run(run -> {
                     resource.operator.kill();
                     assertThatThrownBy(() -> run.write("1")).isInstanceOf(StoppedException.class);
@@ -183,7 +183,7 @@ class WorkflowRunTest {
     }
 
     @Test
-    void anErrorOfAStoppedOneIsNotReported() {
+    void errorOfAStoppedWorkflowIsNotReported() {
         assertThat(run(run -> {
                     resource.operator.kill();
                     throw new IllegalStateException("a bug");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real threads. Nothing here waits for a time: each step waits for the one before. */
+/** Uses real threads. No test waits for a fixed time: each step waits for the previous one. */
 @Timeout(20)
 class WorkflowRunnerTest {
     private static final ResourceID ME = new ResourceID("me", "ns");
@@ -74,7 +74,7 @@ class WorkflowRunnerTest {
     }
 
     @Test
-    void itsEndIsToldAndItIsNotRunAgain() throws InterruptedException {
+    void finishedWorkflowIsReportedAndNotRunAgain() throws InterruptedException {
         assertThat(run(ME, "a", run -> {})).isFalse();
         assertThat(log.take()).isEqualTo("a begins");
         assertThat(log.take()).isEqualTo("me ended");
@@ -85,20 +85,23 @@ class WorkflowRunnerTest {
     }
 
     @Test
-    void oneThatSleepsDelaysNoOtherAndIsWokenUp() throws InterruptedException {
+    void sleepingWorkflowDoesNotDelayOthersAndIsWokenUp() throws InterruptedException {
         run(ME, "a", WorkflowRunnerTest::sleep);
         assertThat(log.take()).isEqualTo("a begins");
         run(OTHER, "b", run -> {});
         assertThat(log.take()).isEqualTo("b begins");
         assertThat(log.take()).isEqualTo("other ended");
         assertThat(run(ME, "a", run -> {}))
-                .as("it goes on, and is not begun twice")
+                .as("the workflow continues, and is not started twice")
                 .isFalse();
         assertThat(log.take()).isEqualTo("me ended");
         assertThat(log).isEmpty();
     }
 
-    /** A Migration waited for an hour if the user requested the cutover just after a start of the operator. */
+    /**
+     * Regression test: a Migration waited for an hour if the user requested the cutover just after the operator
+     * started.
+     */
     @Test
     void aChangeDuringAnAttemptStartsTheNextOneWithoutAPause() throws InterruptedException {
         run(ME, "a", run -> {
@@ -113,7 +116,7 @@ class WorkflowRunnerTest {
     }
 
     @Test
-    void anotherWorkflowOfTheResourceWaitsForItsEnd() throws InterruptedException {
+    void newWorkflowStartsAfterThePreviousOneHasStopped() throws InterruptedException {
         run(ME, "a", run -> {
             sleep(run);
             log.add("it goes on");
@@ -128,11 +131,11 @@ class WorkflowRunnerTest {
     }
 
     @Test
-    void afterTheEndOfTheOperatorNothingRuns() throws InterruptedException {
+    void nothingRunsAfterClose() throws InterruptedException {
         run(ME, "a", WorkflowRunnerTest::sleep);
         assertThat(log.take()).isEqualTo("a begins");
         runner.close();
-        assertThat(log).as("close waits for it").containsExactly("me ended");
+        assertThat(log).as("close waits for the workflow").containsExactly("me ended");
         assertThat(run(OTHER, "b", run -> {})).isFalse();
         assertThat(log).hasSize(1);
     }

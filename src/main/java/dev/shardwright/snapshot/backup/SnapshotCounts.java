@@ -42,7 +42,7 @@ final class SnapshotCounts {
             IndexCount count =
                     switch (counted.getOrDefault(index.name(), Counted.CLOSED)) {
                         case Counted.Of(var documentCount) ->
-                            IndexCount.before(index.shards(), documentCount).remembering(samples.get(index.name()));
+                            IndexCount.before(index.shards(), documentCount).withSamples(samples.get(index.name()));
                         case Counted.Not(var why) -> IndexCount.uncounted(index.shards(), why);
                     };
             indices.put(index.name(), count.from(origins.get(index.name())));

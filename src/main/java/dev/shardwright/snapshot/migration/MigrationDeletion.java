@@ -103,10 +103,10 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
     static Usage usage(Migration migration, Optional<Service> service) {
         TrafficSwitch traffic = new TrafficSwitch(migration);
         if (MigrationWorkflow.move(migration) == Move.RollBack
-                || traffic.leadsTo(migration.getSpec().source(), service)) {
+                || traffic.pointsTo(migration.getSpec().source(), service)) {
             return Usage.Source;
         }
-        if (traffic.leadsTo(migration.getSpec().target(), service)) {
+        if (traffic.pointsTo(migration.getSpec().target(), service)) {
             return Usage.Target;
         }
         return switch (migration.getStatus().phase()) {

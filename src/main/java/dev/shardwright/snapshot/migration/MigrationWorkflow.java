@@ -311,7 +311,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                     SnapshotReason.ServiceTaken,
                     "Service " + traffic.name() + " is no longer the one that this Migration created");
         }
-        if (!traffic.leadsTo(spec().target(), service)) {
+        if (!traffic.pointsTo(spec().target(), service)) {
             requireTimeLeft(); // the operator may have been down since the last check
             copies().changedIndex().ifPresent(index -> {
                 throw new FailedException(
@@ -321,7 +321,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             Instant checked = run.now();
             run.write(report().checked()); // refused if the user has requested a roll-back in the meantime
             clusters.createAliases(spec().cutover().aliases(), () -> requireRecent(checked));
-            traffic.leading(spec().target(), service).ifPresent(references::apply);
+            traffic.pointingTo(spec().target(), service).ifPresent(references::apply);
         }
         run.write(report().switched());
     }
@@ -368,7 +368,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         if (status().switchedAt() != null) {
             Optional<Service> service = references.service(migration());
             if (service.isPresent() && !traffic().isTaken(service)) {
-                traffic().leading(spec().source(), service).ifPresent(references::apply);
+                traffic().pointingTo(spec().source(), service).ifPresent(references::apply);
             }
         }
         if (!status().blockedIndices().isEmpty()) {
@@ -396,7 +396,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** The Service must point to the source before anything is copied. */
     private void createService() {
-        traffic().leading(spec().source(), findService()).ifPresent(references::apply);
+        traffic().pointingTo(spec().source(), findService()).ifPresent(references::apply);
     }
 
     /** The Service of the application; empty if it does not exist. One that points elsewhere may already be in use. */

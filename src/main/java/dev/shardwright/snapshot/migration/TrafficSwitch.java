@@ -58,7 +58,7 @@ record TrafficSwitch(Migration migration) {
     Optional<String> conflict(Optional<Service> there) {
         if (!isWanted()
                 || there.isEmpty()
-                || (!isTaken(there) && leadsTo(migration.getSpec().source(), there))) {
+                || (!isTaken(there) && pointsTo(migration.getSpec().source(), there))) {
             return Optional.empty();
         }
         return Optional.of("Service " + name()
@@ -69,15 +69,15 @@ record TrafficSwitch(Migration migration) {
     }
 
     /** Whether the spec has a Service, and it leads to this cluster. */
-    boolean leadsTo(MigrationSide side, Optional<Service> there) {
-        return isWanted() && there.isPresent() && leading(side, there).isEmpty();
+    boolean pointsTo(MigrationSide side, Optional<Service> there) {
+        return isWanted() && there.isPresent() && pointingTo(side, there).isEmpty();
     }
 
     /**
      * The Service that must be written so that it leads to this cluster; empty if it already does. It has the
      * resourceVersion of the existing one, so that a Service that another client changes in the meantime is not overwritten.
      */
-    Optional<Service> leading(MigrationSide side, Optional<Service> there) {
+    Optional<Service> pointingTo(MigrationSide side, Optional<Service> there) {
         return Optional.of(side)
                 .filter(wanted -> isWanted())
                 .map(this::host)

@@ -15,7 +15,7 @@ import java.util.function.BiPredicate;
  * this time has not begun.
  */
 public final class StartupGracePeriod {
-    private static final Duration LASTS = Duration.ofSeconds(15);
+    private static final Duration PERIOD = Duration.ofSeconds(15);
     /** After this time, even an operator with a thousand ElasticClusters has reconciled all of them. */
     private static final Duration ALL_SEEN = Duration.ofMinutes(2);
 
@@ -34,7 +34,7 @@ public final class StartupGracePeriod {
      * one.
      */
     public boolean mayNotKnow(ClusterResolver.Lookup lookup) {
-        return isMissing(lookup, LASTS);
+        return isMissing(lookup, PERIOD);
     }
 
     /** Whether a deletion must wait, because the ElasticCluster exists and was not reconciled yet. */

@@ -30,7 +30,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
             SnapshotReason.Registering,
             SnapshotReason.Verifying);
     /** While the repository is verified again, the earlier result is valid for this time. */
-    private static final Duration WHILE_VERIFYING = RepositoryWorkflow.LASTS.plusMinutes(2);
+    private static final Duration WHILE_VERIFYING = RepositoryWorkflow.VERIFICATION_PERIOD.plusMinutes(2);
 
     /** A user must correct something. */
     SnapshotRepositoryStatus failed(Reason reason, String message) {

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  */
 final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     /** A verification is repeated after this time. */
-    static final Duration LASTS = Duration.ofMinutes(10);
+    static final Duration VERIFICATION_PERIOD = Duration.ofMinutes(10);
     /** After this time, a failed check is repeated, because a key or a bucket may have been corrected. */
     private static final Duration RETRY = Duration.ofSeconds(30);
     /** After this time, a check without an answer is repeated. */
@@ -128,7 +128,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     }
 
     private Optional<Duration> verifiedFor() {
-        return report().verifiedFor(LASTS);
+        return report().verifiedFor(VERIFICATION_PERIOD);
     }
 
     /** Registers the repository if the cluster has no registration that it can use. Returns whether it was necessary. */
@@ -167,7 +167,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                                 "checking which cluster has written to this storage location"));
         List<SnapshotInfo> newest = require(api -> api.newestSnapshots(wanted.name(), NEWEST));
         RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get()).ifPresent(message -> {
-            retry = LASTS;
+            retry = VERIFICATION_PERIOD;
             throw new FailedException(SnapshotReason.SecondWriter, message);
         });
     }

@@ -68,7 +68,7 @@ record RestoreRecord(
         return targets.values().stream().sorted().toList();
     }
 
-    RestoreRecord remembering(Map<String, RestoredIndex> indices) {
+    RestoreRecord withRestored(Map<String, RestoredIndex> indices) {
         return new RestoreRecord(place, names, targets, inTheWay, closing, missing, indices);
     }
 

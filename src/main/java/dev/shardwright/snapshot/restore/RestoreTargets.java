@@ -35,13 +35,13 @@ record RestoreTargets(List<String> names, Map<String, String> targets, List<Stri
         Expressions wanted = new Expressions(spec.indices().isEmpty() ? List.of("*", ".*") : spec.indices());
         Predicate<String> isOfFeature = spec.indices().isEmpty() ? belongsToFeature(snapshot, counts) : name -> false;
         List<String> streams = snapshot.dataStreams().stream()
-                .filter(s -> wanted.mean(s, s.startsWith(".")) && !isOfFeature.test(s))
+                .filter(s -> wanted.selects(s, s.startsWith(".")) && !isOfFeature.test(s))
                 .toList();
         List<String> names = new ArrayList<>(streams);
         snapshot.indices().stream()
                 .filter(i -> !snapshot.featureIndices().contains(i) && !isOfFeature.test(i))
                 .filter(i -> snapshot.dataStreams().stream().noneMatch(s -> Selection.isBackingIndex(s, i)))
-                .filter(i -> wanted.mean(i, i.startsWith(".")))
+                .filter(i -> wanted.selects(i, i.startsWith(".")))
                 .forEach(names::add);
         names.sort(null);
         List<String> missing = wanted.plainNames()

@@ -130,7 +130,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      */
     private RestoreRecord start(RestoreRecord record) {
         Map<String, RestoredIndex> indices = new RestoreStarter(cluster(record.place()), spec(), record).start();
-        RestoreRecord started = record.made() == null ? record.remembering(indices) : record;
+        RestoreRecord started = record.made() == null ? record.withRestored(indices) : record;
         run.write(report(record).restoring(started));
         return started;
     }

@@ -16,8 +16,8 @@ public record Expressions(List<String> list) {
      *
      * @param hidden hidden ones are selected by their name, or by a pattern that begins with their dot
      */
-    public boolean mean(String name, boolean hidden) {
-        return mean(name, List.of(), hidden);
+    public boolean selects(String name, boolean hidden) {
+        return selects(name, List.of(), hidden);
     }
 
     /**
@@ -25,14 +25,14 @@ public record Expressions(List<String> list) {
      *
      * @param aliases select it by their full names, and exclude it by patterns too
      */
-    public boolean mean(String name, List<String> aliases, boolean hidden) {
+    public boolean selects(String name, List<String> aliases, boolean hidden) {
         boolean in = list.isEmpty() && !hidden;
         for (String expression : list) {
             if (expression.startsWith("-")) {
                 String out = expression.substring(1);
                 in = in && Stream.concat(Stream.of(name), aliases.stream()).noneMatch(n -> Wildcards.match(out, n));
             } else {
-                in = in || selects(expression, name, hidden) || aliases.contains(expression);
+                in = in || matches(expression, name, hidden) || aliases.contains(expression);
             }
         }
         return in;
@@ -43,7 +43,7 @@ public record Expressions(List<String> list) {
         return list.stream().filter(e -> !e.startsWith("-") && !isPattern(e));
     }
 
-    private static boolean selects(String expression, String name, boolean hidden) {
+    private static boolean matches(String expression, String name, boolean hidden) {
         boolean reaches = !hidden || !isPattern(expression) || expression.startsWith(".");
         return reaches && Wildcards.match(expression, name);
     }

@@ -74,12 +74,12 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
         Set<String> ofAnyStream =
                 streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         List<DataStreamInfo> chosenStreams = streams.stream()
-                .filter(s -> wanted.mean(s.name(), isOfElasticsearch(s)))
+                .filter(s -> wanted.selects(s.name(), isOfElasticsearch(s)))
                 .toList();
         Set<String> ofChosenStreams =
                 chosenStreams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         Set<String> plain = wanted.plainNames().collect(Collectors.toSet());
-        Predicate<IndexDetails> byName = i -> wanted.mean(i.name(), i.aliases(), isHidden(i, ofAnyStream));
+        Predicate<IndexDetails> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream));
         List<IndexDetails> chosen = indices.stream()
                 .filter(i -> ofChosenStreams.contains(i.name()) || byName.test(i))
                 .toList();

@@ -73,7 +73,7 @@ public record IndexCount(
                 null);
     }
 
-    public IndexCount remembering(List<Sample> documents) {
+    public IndexCount withSamples(List<Sample> documents) {
         return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, documents, origin);
     }
 

@@ -27,7 +27,7 @@ class ApiErrorsTest {
         "503, no endpoints, Transient",
         "0, connection refused, Transient",
     })
-    void tellsWhatNeedsAPersonFromWhatPasses(int code, String message, ApplyFailure.Kind kind) {
+    void distinguishesRejectedFromTransientErrors(int code, String message, ApplyFailure.Kind kind) {
         ApplyFailure failure = ApiErrors.failure("Service x", error(code, message));
         assertThat(failure.kind()).isEqualTo(kind);
         assertThat(failure.object()).isEqualTo("Service x");
@@ -42,7 +42,7 @@ class ApiErrorsTest {
     }
 
     @Test
-    void errorWithoutAnyMessageIsSaidToo() {
+    void errorWithoutAMessageIsTransient() {
         assertThat(ApiErrors.failure("Service x", new KubernetesClientException((String) null))
                         .kind())
                 .isEqualTo(ApplyFailure.Kind.Transient);

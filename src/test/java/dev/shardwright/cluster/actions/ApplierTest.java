@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What is applied, and what need not even be made. */
+/** When the applier writes an object, and when it does not even build it. */
 class ApplierTest {
     private final ElasticCluster cluster = Fixtures.clusterOfPool("");
     private final Kubernetes kubernetes = new Kubernetes();
     private final Applier applier = new Applier(kubernetes, kubernetes);
-    private int made;
+    private int built;
 
     @Test
     void objectThatIsMissingIsApplied() {
@@ -33,25 +33,25 @@ class ApplierTest {
     }
 
     @Test
-    void objectIsNotEvenMadeWhileNothingHasChanged() {
+    void objectIsNotBuiltWhileNothingHasChanged() {
         apply("as it is");
-        int before = made;
+        int before = built;
         apply("as it is");
-        assertThat(made).isEqualTo(before);
+        assertThat(built).isEqualTo(before);
         assertThat(kubernetes.writes).isEqualTo(1);
     }
 
     @Test
-    void objectIsMadeAndNotAppliedWhenItFollowsFromSomethingElseAndIsTheSame() {
+    void equalObjectFromOtherInputsIsBuiltButNotApplied() {
         apply("as it is");
-        int before = made;
+        int before = built;
         apply("written differently");
-        assertThat(made).isGreaterThan(before);
+        assertThat(built).isGreaterThan(before);
         assertThat(kubernetes.writes).isEqualTo(1);
     }
 
     @Test
-    void whatSomebodyElseChangedIsPutBack() {
+    void externalChangeIsReverted() {
         apply("as it is");
         kubernetes.change(service -> service.getSpec().getPorts().getFirst().setPort(1));
         apply("as it is");
@@ -60,7 +60,7 @@ class ApplierTest {
     }
 
     @Test
-    void labelThatSomebodyTookOffIsPutBackThoughTheSpecIsTheSame() {
+    void removedLabelIsRestoredAlthoughTheSpecIsUnchanged() {
         apply("as it is");
         kubernetes.changeMetadata(service -> service.getMetadata().getLabels().clear());
         apply("as it is");
@@ -78,61 +78,61 @@ class ApplierTest {
     }
 
     @Test
-    void statusThatChangesIsNoReasonToMakeTheObject() {
+    void statusChangeDoesNotRebuildTheObject() {
         apply("as it is");
-        int before = made;
+        int before = built;
         kubernetes.changeStatus();
         apply("as it is");
-        assertThat(made).isEqualTo(before);
+        assertThat(built).isEqualTo(before);
     }
 
     @Test
-    void anyChangeIsLookedAtWhereGenerationsAreNotCounted() {
-        kubernetes.counts = false;
+    void objectWithoutAGenerationIsComparedAfterEveryChange() {
+        kubernetes.hasGenerations = false;
         apply("as it is");
-        int before = made;
+        int before = built;
         kubernetes.changeStatus();
         apply("as it is");
-        assertThat(made).isGreaterThan(before);
+        assertThat(built).isGreaterThan(before);
     }
 
     @Test
-    void objectOfAnotherUidIsLookedAt() {
+    void objectWithAnotherUidIsComparedAgain() {
         apply("as it is");
-        int before = made;
+        int before = built;
         kubernetes.changeMetadata(service -> service.getMetadata().setUid("another"));
         apply("as it is");
-        assertThat(made).isGreaterThan(before);
+        assertThat(built).isGreaterThan(before);
     }
 
     @Test
-    void forgottenClusterIsLookedAtAnew() {
+    void objectsOfAForgottenClusterAreComparedAgain() {
         apply("as it is");
-        int before = made;
+        int before = built;
         applier.forget(ResourceID.fromResource(cluster));
         apply("as it is");
-        assertThat(made).isGreaterThan(before);
+        assertThat(built).isGreaterThan(before);
         assertThat(kubernetes.writes).isEqualTo(1);
     }
 
-    private void apply(String follows) {
+    private void apply(String inputs) {
         Service service = Services.nodes(cluster);
         DesiredObject<Service> wanted = new DesiredObject<>(
                 Service.class,
                 service.getMetadata().getNamespace(),
                 service.getMetadata().getName(),
-                follows,
+                inputs,
                 () -> {
-                    made++;
+                    built++;
                     return Services.nodes(cluster);
                 });
         assertThat(applier.apply(cluster, wanted)).isEmpty();
     }
 
-    /** One Service, in the API server and in the cache at once. Every change makes another object. */
+    /** A fake API server and cache with one Service. Every change creates a new instance. */
     private static final class Kubernetes extends NoKubernetes implements Children {
         private final Map<String, HasMetadata> objects = new HashMap<>();
-        private boolean counts = true;
+        private boolean hasGenerations = true;
         private int writes;
         private int version;
 
@@ -161,7 +161,7 @@ class ApplierTest {
         private void keep(HasMetadata object, boolean spec) {
             version++;
             object.getMetadata().setResourceVersion(String.valueOf(version));
-            if (counts && spec) {
+            if (hasGenerations && spec) {
                 object.getMetadata().setGeneration((long) version);
             }
             objects.put(object.getMetadata().getName(), object);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DriftTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @ParameterizedTest(name = "{0} is so in {1}")
+    @ParameterizedTest(name = "{0} matches {1}")
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
@@ -39,7 +39,7 @@ class DriftTest {
         assertThat(find(wanted, actual)).isEmpty();
     }
 
-    @ParameterizedTest(name = "{0} is not so in {1}: {2}")
+    @ParameterizedTest(name = "{0} differs from {1} at {2}")
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',

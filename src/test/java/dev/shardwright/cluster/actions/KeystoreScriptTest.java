@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real script, with its absolute paths moved into a folder of the test, and a tool that writes what it is given. */
+/** Runs the real script with its absolute paths in a temporary folder, and a fake tool that records its input. */
 class KeystoreScriptTest {
     private static final String SECRET = "s3cret-value";
 
@@ -46,7 +46,7 @@ class KeystoreScriptTest {
     }
 
     @Test
-    void keystoreIsMadeAnewOfExactlyWhatIsWritten() throws Exception {
+    void keystoreIsRecreatedWithExactlyTheGivenEntries() throws Exception {
         assertThat(run("uid", "100", entry("a.b", SECRET) + entry("c.d", "two\nlines") + "end\n"))
                 .isZero();
         assertThat(keystore).hasContent("a.b=" + SECRET + "\nc.d=two\nlines\n");
@@ -58,44 +58,44 @@ class KeystoreScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a.b czNjcmV0LXZhbHVl\n", "a.b czNjcmV0LXZhbHVl\nen"})
-    void whatComesInPartIsNotUsed(String input) throws Exception {
+    void incompleteInputIsNotUsed(String input) throws Exception {
         assertThat(run("uid", "100", input)).isNotZero();
-        unchanged();
+        assertUnchanged();
     }
 
     @Test
-    void valueThatIsNoBase64IsNotUsed() throws Exception {
+    void invalidBase64IsNotUsed() throws Exception {
         assertThat(run("uid", "100", "a.b !!!\nend\n")).isNotZero();
-        unchanged();
+        assertUnchanged();
     }
 
     @Test
     void anotherPodIsLeftAlone() throws Exception {
         assertThat(run("uid-of-the-pod-before", "100", "end\n")).isNotZero();
-        unchanged();
+        assertUnchanged();
     }
 
-    /** Two operators for a moment: the late one takes nothing back. */
+    /** Two operators can run at the same time for a moment. The older change must not overwrite the newer one. */
     @Test
-    void earlierChangeTakesNothingBack() throws Exception {
+    void olderChangeDoesNotOverwriteANewerOne() throws Exception {
         assertThat(run("uid", "100", entry("a.b", "new") + "end\n")).isZero();
         assertThat(run("uid", "99", entry("a.b", "old") + "end\n")).isNotZero();
         assertThat(keystore).hasContent("a.b=new\n");
         assertThat(run("uid", "100", entry("a.b", "new") + "end\n"))
-                .as("the same once more")
+                .as("the same change can be repeated")
                 .isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"exit 1", "touch $ES_PATH_CONF/elasticsearch.keystore; exit 65"})
-    void toolThatRefusesLeavesTheKeystoreAsItWas(String body) throws Exception {
+    void failingToolLeavesTheKeystoreUnchanged(String body) throws Exception {
         tool(body);
         assertThat(run("uid", "100", entry("a.b", SECRET) + "end\n")).isNotZero();
-        unchanged();
+        assertUnchanged();
         assertThat(output()).doesNotContain(SECRET);
     }
 
-    private void unchanged() throws IOException {
+    private void assertUnchanged() throws IOException {
         assertThat(keystore).hasContent("before");
         assertThat(leftovers()).isEmpty();
     }
@@ -119,7 +119,7 @@ class KeystoreScriptTest {
         return Files.readString(root.resolve("output"));
     }
 
-    /** Runs it as the operator does, except that the input ends by itself. */
+    /** Runs the script as the operator does, except that the input stream is closed at its end. */
     private int run(String pod, String at, String input) throws Exception {
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", script, "keystore", pod, at);
         builder.environment().put("POD_UID", "uid");

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;
 
-/** An API server that is not to be asked anything: tests answer what they expect. */
+/** A KubernetesApi in which every request fails. Tests override the methods that they expect to be called. */
 public class NoKubernetes implements KubernetesApi {
     @Override
     public <T extends HasMetadata> T apply(T object) {
@@ -25,7 +25,7 @@ public class NoKubernetes implements KubernetesApi {
 
     @Override
     public void dryRun(HasMetadata object) {
-        throw unexpected("rehearse");
+        throw unexpected("dryRun");
     }
 
     @Override
@@ -39,6 +39,6 @@ public class NoKubernetes implements KubernetesApi {
     }
 
     private static AssertionError unexpected(String request) {
-        return new AssertionError("nobody should ask for " + request);
+        return new AssertionError("unexpected request: " + request);
     }
 }

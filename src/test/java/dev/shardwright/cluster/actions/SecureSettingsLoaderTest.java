@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A pod is marked when its node has read the keystore, and at no other time. */
+/** A pod is annotated only after its node has reloaded the keystore. */
 class SecureSettingsLoaderTest {
     private static final SecureSettingsChange CHANGE = new SecureSettingsChange(7, Fixtures.NOW);
     private static final Pod POD =
@@ -64,7 +64,7 @@ class SecureSettingsLoaderTest {
     }
 
     @Test
-    void keystoreThenElasticsearchThenTheMark() {
+    void writesTheKeystoreThenReloadsThenAnnotatesThePod() {
         load("7");
         assertThat(done)
                 .containsExactly(
@@ -80,7 +80,7 @@ class SecureSettingsLoaderTest {
     }
 
     @Test
-    void keystoreThatCouldNotBeMadeIsNotRead() {
+    void noReloadIfTheScriptFails() {
         code = 1;
         load("7");
         assertThat(done).hasSize(1);
@@ -88,7 +88,7 @@ class SecureSettingsLoaderTest {
     }
 
     @Test
-    void commandThatIsNotAllowedEndsIt() {
+    void noReloadIfExecIsForbidden() {
         refusal = Optional.of(new KubernetesClientException("forbidden"));
         load("7");
         assertThat(done).hasSize(1);
@@ -96,16 +96,16 @@ class SecureSettingsLoaderTest {
     }
 
     @Test
-    void nodeThatDoesNotReadItIsNotMarked() {
+    void podIsNotAnnotatedIfTheReloadFails() {
         answer = new Reply.Failure<>(FailureKind.MALFORMED, "the node could not read its keystore again");
         load("7");
         assertThat(done).hasSize(2);
         assertThat(applied).isEmpty();
     }
 
-    /** What is stored may be behind or ahead of what was planned for. */
+    /** The stored Secret may be older or newer than the change in the plan. */
     @Test
-    void contentOfAnotherGenerationIsNotBrought() {
+    void secretOfAnotherGenerationIsNotLoaded() {
         load("6");
         load("8");
         assertThat(done).isEmpty();
@@ -125,7 +125,7 @@ class SecureSettingsLoaderTest {
     }
 
     @Test
-    void nextChangeNeedNotWaitForOneThatIsThrough() {
+    void nextChangeDoesNotWaitForACompletedOne() {
         load("7");
         load("7");
         assertThat(done).hasSize(3);
@@ -134,7 +134,7 @@ class SecureSettingsLoaderTest {
     }
 
     @Test
-    void nextChangeWaitsForOneThatMayStillBeAtWork() {
+    void nextChangeWaitsForOneThatMayStillRun() {
         code = 1;
         load("7");
         load("8", new SecureSettingsChange(8, Fixtures.NOW));

@@ -11,37 +11,37 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered belongs to one cluster, and goes with it alone. */
+/** Each cache entry belongs to one cluster, and is removed only with that cluster. */
 class UpToDateCacheTest {
-    private final UpToDateCache settled = new UpToDateCache();
+    private final UpToDateCache cache = new UpToDateCache();
 
     @Test
-    void forgettingAClusterLeavesThoseWhoseNamesBeginAlike() {
+    void forgettingAClusterKeepsClustersWithSimilarNames() {
         for (String cluster : new String[] {"es", "es2", "es-data"}) {
-            settled.remember(wanted("ns", cluster), "digest", seen("ns", cluster));
-            settled.remember(wanted("other", cluster), "digest", seen("other", cluster));
+            cache.remember(wanted("ns", cluster), "digest", seen("ns", cluster));
+            cache.remember(wanted("other", cluster), "digest", seen("other", cluster));
         }
-        settled.forget(new ResourceID("es", "ns"));
-        assertThat(isSo("ns", "es")).isFalse();
-        assertThat(isSo("ns", "es2")).isTrue();
-        assertThat(isSo("ns", "es-data")).isTrue();
-        assertThat(isSo("other", "es")).isTrue();
+        cache.forget(new ResourceID("es", "ns"));
+        assertThat(isUpToDate("ns", "es")).isFalse();
+        assertThat(isUpToDate("ns", "es2")).isTrue();
+        assertThat(isUpToDate("ns", "es-data")).isTrue();
+        assertThat(isUpToDate("other", "es")).isTrue();
     }
 
-    /** Or every change of the spec would leave something behind. */
+    /** Otherwise every change of the spec would leave an entry in the cache. */
     @Test
-    void newRevisionOfAPoolTakesThePlaceOfTheOneBefore() {
+    void newRevisionOfAPoolReplacesThePreviousOne() {
         ConfigMap first = revision("es-data-1");
         ConfigMap second = revision("es-data-2");
-        settled.remember(DesiredObject.of(ConfigMap.class, first), "digest", first);
-        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, first), first))
+        cache.remember(DesiredObject.of(ConfigMap.class, first), "digest", first);
+        assertThat(cache.isUpToDate(DesiredObject.of(ConfigMap.class, first), first))
                 .isTrue();
-        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, second), "digest", second))
+        assertThat(cache.isUpToDate(DesiredObject.of(ConfigMap.class, second), "digest", second))
                 .isFalse();
-        settled.remember(DesiredObject.of(ConfigMap.class, second), "digest", second);
-        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, second), second))
+        cache.remember(DesiredObject.of(ConfigMap.class, second), "digest", second);
+        assertThat(cache.isUpToDate(DesiredObject.of(ConfigMap.class, second), second))
                 .isTrue();
-        assertThat(settled.isUpToDate(DesiredObject.of(ConfigMap.class, first), first))
+        assertThat(cache.isUpToDate(DesiredObject.of(ConfigMap.class, first), first))
                 .isFalse();
     }
 
@@ -55,19 +55,19 @@ class UpToDateCacheTest {
     }
 
     @Test
-    void objectWithoutOurLabelIsNeverSettled() {
+    void objectWithoutTheClusterLabelIsNeverUpToDate() {
         ConfigMap bare = seen("ns", "es");
         bare.getMetadata().setLabels(Map.of());
-        settled.remember(wanted("ns", "es"), "digest", bare);
-        assertThat(settled.isUpToDate(wanted("ns", "es"), bare)).isFalse();
-        assertThat(isSo("ns", "es")).isFalse();
+        cache.remember(wanted("ns", "es"), "digest", bare);
+        assertThat(cache.isUpToDate(wanted("ns", "es"), bare)).isFalse();
+        assertThat(isUpToDate("ns", "es")).isFalse();
     }
 
-    private boolean isSo(String namespace, String cluster) {
-        boolean so = settled.isUpToDate(wanted(namespace, cluster), seen(namespace, cluster));
-        assertThat(settled.isUpToDate(wanted(namespace, cluster), "digest", seen(namespace, cluster)))
-                .isEqualTo(so);
-        return so;
+    private boolean isUpToDate(String namespace, String cluster) {
+        boolean upToDate = cache.isUpToDate(wanted(namespace, cluster), seen(namespace, cluster));
+        assertThat(cache.isUpToDate(wanted(namespace, cluster), "digest", seen(namespace, cluster)))
+                .isEqualTo(upToDate);
+        return upToDate;
     }
 
     private static DesiredObject<ConfigMap> wanted(String namespace, String cluster) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is recorded is what the plan goes by, and a record that is lost takes no node away. */
+/** The plan uses the sizes in the status. If the status is lost, no node is removed. */
 class AutoscaledSizesTest {
     private static int target(Scaled scaled) {
         return scaled.plan().pools().stream()
@@ -41,10 +41,10 @@ class AutoscaledSizesTest {
     }
 
     @Test
-    void whatTheUserWroteIsNotTouched() {
+    void specOfTheUserIsNotModified() {
         Scaled scaled = Scaled.three().recorded("data", 5, "4Gi").with("maxStorage: 9Gi");
         ElasticCluster asked = scaled.asked();
-        ElasticCluster sized = AutoscaledSizes.applyTo(asked, scaled.see());
+        ElasticCluster sized = AutoscaledSizes.applyTo(asked, scaled.observe());
         assertThat(sized.getSpec().totalReplicas()).isEqualTo(8);
         assertThat(asked.getSpec()).isEqualTo(scaled.asked().getSpec());
         assertThat(asked.getSpec().totalReplicas()).isEqualTo(6);
@@ -53,14 +53,14 @@ class AutoscaledSizesTest {
     }
 
     @Test
-    void clusterWithoutAutoscalingIsTheVeryOneThatWasAskedFor() {
+    void clusterWithoutAutoscalingIsUnchanged() {
         ElasticCluster cluster = Fixtures.cluster();
-        assertThat(AutoscaledSizes.applyTo(cluster, World.settled(cluster).see()))
+        assertThat(AutoscaledSizes.applyTo(cluster, World.settled(cluster).observe()))
                 .isEqualTo(cluster);
     }
 
     @Test
-    void oneNodeMoreIsMadeAndOneNodeLessIsDrainedByAllTheRules() {
+    void scaleUpCreatesANodeAndScaleDownDrainsOne() {
         Scaled more = Scaled.three().recorded("data", 4, "1Gi");
         assertThat(target(more)).isEqualTo(4);
         assertThat(more.plan().nodes())
@@ -68,7 +68,7 @@ class AutoscaledSizesTest {
                 .singleElement()
                 .returns("es-data-3", n -> n.node());
 
-        Scaled less = Scaled.three().recorded("data", 2, "1Gi").says(a -> a.shards("logs/0: es-data-0 es-data-2"));
+        Scaled less = Scaled.three().recorded("data", 2, "1Gi").answers(a -> a.shards("logs/0: es-data-0 es-data-2"));
         assertThat(target(less)).as("it holds shards").isEqualTo(3);
         assertThat(less.plan().elasticsearchSteps()).containsExactly(new Drain(Set.of("es-data-2")));
         assertThat(less.plan().nodes())
@@ -91,7 +91,7 @@ class AutoscaledSizesTest {
 
     /** A status that was lost, or never written. */
     @Test
-    void withoutARecordTheStatefulSetTells() {
+    void withoutAStatusTheSizeComesFromTheStatefulSet() {
         assertThat(Scaled.three()
                         .unrecorded()
                         .scene(s -> s.wants("master 3 master", "data 1 data"))
@@ -105,7 +105,7 @@ class AutoscaledSizesTest {
     }
 
     @Test
-    void withoutARecordASleepingStatefulSetTellsWhatItHad() {
+    void withoutAStatusTheSizeComesFromTheHibernatedReplicas() {
         Scaled scaled = Scaled.three().unrecorded().scene(s -> s.wants("master 3 master", "data 1 data")
                 .statefulSets(set -> {
                     set.getMetadata().setAnnotations(Map.of(Labels.HIBERNATED_REPLICAS, "3"));
@@ -114,9 +114,9 @@ class AutoscaledSizesTest {
         assertThat(scaled.pool("data").replicas()).isEqualTo(3);
     }
 
-    /** The resource was deleted and applied anew over the volumes that were kept. */
+    /** The resource was deleted and created again. Its volumes were retained. */
     @Test
-    void withoutAStatefulSetKeptVolumesWithDataTell() {
+    void withoutAStatefulSetTheSizeComesFromRetainedVolumes() {
         ElasticCluster asked = Scaled.three()
                 .unrecorded()
                 .scene(s -> s.wants("master 3 master", "data 1 data"))
@@ -126,12 +126,12 @@ class AutoscaledSizesTest {
             kept.claim("data", i, Optional.of(Fixtures.UUID));
         }
         kept.claim("data", 4, Optional.empty());
-        assertThat(AutoscaledSizes.applyTo(asked, kept.see())
+        assertThat(AutoscaledSizes.applyTo(asked, kept.observe())
                         .getSpec()
                         .pool("data")
                         .orElseThrow())
                 .returns(4, p -> p.replicas());
-        assertThat(AutoscaledSizes.applyTo(asked, new World(asked).see())
+        assertThat(AutoscaledSizes.applyTo(asked, new World(asked).observe())
                         .getSpec()
                         .pool("data")
                         .orElseThrow())
@@ -161,7 +161,7 @@ class AutoscaledSizesTest {
     }
 
     @Test
-    void volumesThatMayNotGrowHaveTheSizeThatWasAskedFor() {
+    void withoutMaxStorageVolumesHaveTheSizeOfTheSpec() {
         assertThat(Scaled.three()
                         .recorded("data", 3, "4Gi")
                         .pool("data")

@@ -71,19 +71,19 @@ class AutoscalerTest {
                         "2Gi"),
                 of(
                         "shards above the target",
-                        s -> s.with(MANY_SHARDS).says(a -> a.shards(sevenCopies())),
+                        s -> s.with(MANY_SHARDS).answers(a -> a.shards(sevenCopies())),
                         "ScaledUp",
                         4,
                         "1Gi"),
                 of(
                         "shards at the target",
-                        s -> s.with("shardsPerNode: 3").says(a -> a.shards(nineCopies())),
+                        s -> s.with("shardsPerNode: 3").answers(a -> a.shards(nineCopies())),
                         "Steady",
                         3,
                         "1Gi"),
                 of(
                         "larger volumes do not help against shards",
-                        s -> s.with(MANY_SHARDS + ", maxStorage: 9Gi").says(a -> a.shards(sevenCopies())),
+                        s -> s.with(MANY_SHARDS + ", maxStorage: 9Gi").answers(a -> a.shards(sevenCopies())),
                         "ScaledUp",
                         4,
                         "1Gi"),
@@ -110,13 +110,13 @@ class AutoscalerTest {
                         3,
                         "1Gi"),
                 of(
-                        "nobody knows when the last change was",
+                        "the time of the last change is unknown",
                         s -> s.unrecorded().full(80, 80, 80),
                         "CoolingDown",
                         3,
                         "1Gi"),
                 of(
-                        "no more nodes",
+                        "maxReplicas is reached",
                         s -> s.targets("data", "minReplicas: 1, maxReplicas: 3").full(80, 80, 80),
                         "AtMaximum",
                         3,
@@ -128,17 +128,18 @@ class AutoscalerTest {
                         "StorageGrown",
                         3,
                         "2Gi"),
-                // A full disk makes a cluster yellow, and then nothing restarts: that must not keep help away.
+                // A full disk makes a cluster yellow, which blocks restarts. It must not block a scale-up.
                 of(
-                        "a replica finds no place",
-                        s -> s.says(a -> a.health(ClusterHealth.Status.YELLOW)).full(95, 95, 95),
+                        "a replica is unassigned",
+                        s -> s.answers(a -> a.health(ClusterHealth.Status.YELLOW))
+                                .full(95, 95, 95),
                         "ScaledUp",
                         4,
                         "1Gi"),
                 of(
                         "a restart waits for green",
                         s -> s.scene(x -> x.changed())
-                                .says(a -> a.health(ClusterHealth.Status.YELLOW))
+                                .answers(a -> a.health(ClusterHealth.Status.YELLOW))
                                 .full(95, 95, 95),
                         "ScaledUp",
                         4,
@@ -153,7 +154,7 @@ class AutoscalerTest {
         return Stream.of(
                 of("low for an hour", low(s -> {}), "ScaledDown", 2, "1Gi"),
                 of(
-                        "low for less",
+                        "low for less than an hour",
                         s -> s.recorded(entry("data", 3, "1Gi", DAY, Duration.ofMinutes(59))),
                         "ShrinkPending",
                         3,
@@ -166,67 +167,72 @@ class AutoscalerTest {
                         "ShrinkPending",
                         3,
                         "1Gi"),
-                of("no fewer nodes", low(s -> s.targets("data", "minReplicas: 3, maxReplicas: 5")), "Steady", 3, "1Gi"),
+                of(
+                        "minReplicas is reached",
+                        low(s -> s.targets("data", "minReplicas: 3, maxReplicas: 5")),
+                        "Steady",
+                        3,
+                        "1Gi"),
                 of("the others would be near the target", low(s -> s.full(61, 61, 5)), "Steady", 3, "1Gi"),
                 of(
                         "the others would have many shards",
-                        low(s -> s.with("shardsPerNode: 5").says(a -> a.shards(nineCopies()))),
+                        low(s -> s.with("shardsPerNode: 5").answers(a -> a.shards(nineCopies()))),
                         "Steady",
                         3,
                         "1Gi"),
                 of(
                         "the others would have room for the shards",
-                        low(s -> s.with("shardsPerNode: 6").says(a -> a.shards(nineCopies()))),
+                        low(s -> s.with("shardsPerNode: 6").answers(a -> a.shards(nineCopies()))),
                         "ScaledDown",
                         2,
                         "1Gi"),
                 of(
                         "the size of a shard is not known",
-                        low(s -> s.says(a -> a.shards("logs/0: es-data-2").unknownSizes())),
+                        low(s -> s.answers(a -> a.shards("logs/0: es-data-2").unknownSizes())),
                         "Steady",
                         3,
                         "1Gi"),
                 of(
                         "not green",
-                        low(s -> s.says(a -> a.health(ClusterHealth.Status.YELLOW))),
+                        low(s -> s.answers(a -> a.health(ClusterHealth.Status.YELLOW))),
                         "ClusterNotGreen",
                         3,
                         "1Gi"),
                 of(
                         "a shard moves",
-                        low(s -> s.says(a -> a.shards("logs/0: es-data-0>es-data-1"))),
+                        low(s -> s.answers(a -> a.shards("logs/0: es-data-0>es-data-1"))),
                         "ClusterNotGreen",
                         3,
                         "1Gi"),
                 of(
                         "a shard recovers",
-                        low(s -> s.says(a -> a.shards("logs/0: es-data-0 ~es-data-1"))),
+                        low(s -> s.answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"))),
                         "ClusterNotGreen",
                         3,
                         "1Gi"),
                 of(
                         "each node has to hold a copy",
-                        low(s -> s.says(a -> a.shards("logs/0: es-data-0 es-data-1 es-data-2"))),
+                        low(s -> s.answers(a -> a.shards("logs/0: es-data-0 es-data-1 es-data-2"))),
                         "CannotShrink",
                         3,
                         "1Gi"),
                 of(
                         "an index is bound to the last node",
-                        low(s -> s.says(
+                        low(s -> s.answers(
                                 a -> a.shards("logs/0: es-data-2").indexSetting("logs", "require._name", "es-data-2"))),
                         "CannotShrink",
                         3,
                         "1Gi"),
                 of(
-                        "somebody has stopped allocation",
-                        low(s -> s.says(a -> a.shards("logs/0: es-data-2").setting("enable", "none"))),
+                        "allocation is disabled",
+                        low(s -> s.answers(a -> a.shards("logs/0: es-data-2").setting("enable", "none"))),
                         "CannotShrink",
                         3,
                         "1Gi"),
                 of(
-                        "rules are out of force",
+                        "rules are ignored",
                         low(s -> s.scene(x -> x.with("update: {ignoreRules: [NoRoomForShards]}"))
-                                .says(a -> a.shards("logs/0: es-data-0 es-data-1 es-data-2"))),
+                                .answers(a -> a.shards("logs/0: es-data-0 es-data-1 es-data-2"))),
                         "CannotShrink",
                         3,
                         "1Gi"),
@@ -262,27 +268,33 @@ class AutoscalerTest {
             assertThat(entry.replicas()).isEqualTo(3);
             assertThat(entry.storage()).isEqualTo("1Gi");
             assertThat(entry.reason()).isEqualTo("Unknown");
-            assertThat(entry.lowSince()).as("low must be seen anew").isNull();
+            assertThat(entry.lowSince())
+                    .as("the period of low usage starts again")
+                    .isNull();
             assertThat(entry.diskPercent()).isNull();
         }
     }
 
     static Stream<Arguments> unknowns() {
         Stream<Arguments> disks = Stream.of(
-                Arguments.of("a disk is not told", (Consumer<Scaled>) s -> s.says(a -> a.unknownDisk("es-data-1"))),
-                Arguments.of("a disk of no size", (Consumer<Scaled>) s -> s.says(a -> a.disk("es-data-1", 0, 0))),
-                Arguments.of("more free than there is", (Consumer<Scaled>) s -> s.says(a -> a.disk("es-data-1", 5, 6))),
                 Arguments.of(
-                        "less than nothing free", (Consumer<Scaled>) s -> s.says(a -> a.disk("es-data-1", 5, -1))));
-        // Half a minute of failures: no blip any more.
+                        "a disk is not reported", (Consumer<Scaled>) s -> s.answers(a -> a.unknownDisk("es-data-1"))),
+                Arguments.of(
+                        "a disk has the size 0", (Consumer<Scaled>) s -> s.answers(a -> a.disk("es-data-1", 0, 0))),
+                Arguments.of("free space exceeds the disk size", (Consumer<Scaled>)
+                        s -> s.answers(a -> a.disk("es-data-1", 5, 6))),
+                Arguments.of(
+                        "free space is negative", (Consumer<Scaled>) s -> s.answers(a -> a.disk("es-data-1", 5, -1))));
+        // The polls have failed for 30 seconds, which is more than a short interruption.
         Stream<Arguments> failures = Stream.of(FailureKind.values())
-                .map(p -> Arguments.of(p.name(), (Consumer<Scaled>) s -> s.scene(x -> x.facts(Fixtures.trouble(p)))));
+                .map(p ->
+                        Arguments.of(p.name(), (Consumer<Scaled>) s -> s.scene(x -> x.facts(Fixtures.failedPoll(p)))));
         return Stream.concat(disks, failures);
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("silences")
-    void withoutANewReadingWhatWasSaidStands(String name, Consumer<Scaled> change) {
+    @MethodSource("missingReadings")
+    void withoutANewReadingTheStatusIsUnchanged(String name, Consumer<Scaled> change) {
         AutoscalingStatus before = entry("data", 3, "1Gi", DAY, DAY);
         Scaled scaled = Scaled.three().recorded(before).full(99, 99, 99);
         change.accept(scaled);
@@ -292,21 +304,21 @@ class AutoscalerTest {
                 .returns(3, AutoscalingStatus::replicas);
     }
 
-    static Stream<Arguments> silences() {
+    static Stream<Arguments> missingReadings() {
         return Stream.of(
-                Arguments.of("not read just now", (Consumer<Scaled>) s -> s.says(a -> a.detailsAge(null))),
-                Arguments.of("read half a minute ago", (Consumer<Scaled>)
-                        s -> s.says(a -> a.detailsAge(Duration.ofSeconds(30)))),
-                Arguments.of(
-                        "heard half a minute ago", (Consumer<Scaled>) s -> s.says(a -> a.age(Duration.ofSeconds(30)))),
-                Arguments.of("no master", (Consumer<Scaled>) s -> s.says(a -> a.master(null))),
+                Arguments.of("details were not read", (Consumer<Scaled>) s -> s.answers(a -> a.detailsAge(null))),
+                Arguments.of("details are 30 seconds old", (Consumer<Scaled>)
+                        s -> s.answers(a -> a.detailsAge(Duration.ofSeconds(30)))),
+                Arguments.of("facts are 30 seconds old", (Consumer<Scaled>)
+                        s -> s.answers(a -> a.age(Duration.ofSeconds(30)))),
+                Arguments.of("no master", (Consumer<Scaled>) s -> s.answers(a -> a.master(null))),
                 Arguments.of(
                         "one failed poll", (Consumer<Scaled>) s -> s.scene(x -> x.failing(FailureKind.TIMED_OUT))));
     }
 
     @ParameterizedTest(name = "{0}: {2}")
-    @MethodSource("restless")
-    void restlessClusterKeepsItsSizes(String name, Consumer<Scaled> change, String reason) {
+    @MethodSource("unsettled")
+    void unsettledClusterKeepsItsSizes(String name, Consumer<Scaled> change, String reason) {
         Scaled scaled = Scaled.three()
                 .recorded(entry("data", 3, "1Gi", DAY, DAY))
                 .with("maxStorage: 9Gi")
@@ -319,20 +331,23 @@ class AutoscalerTest {
                 .returns(null, AutoscalingStatus::lowSince);
     }
 
-    static Stream<Arguments> restless() {
+    static Stream<Arguments> unsettled() {
         return Stream.of(
-                restless("paused", s -> s.scene(x -> x.with("paused: true")), "Suspended"),
-                restless("hibernating", s -> s.scene(x -> x.wantsWith("hibernate: true")), "Suspended"),
-                restless(
+                unsettled("paused", s -> s.scene(x -> x.with("paused: true")), "Suspended"),
+                unsettled("hibernating", s -> s.scene(x -> x.wantsWith("hibernate: true")), "Suspended"),
+                unsettled(
                         "stalled",
                         s -> s.scene(x -> x.wantsWith("auth: {roles: [{secretName: missing}]}")),
                         "Suspended"),
-                restless("a node is away", s -> s.scene(x -> x.away("es-data-2")), "Changing"),
-                restless("a node starts", s -> s.scene(x -> x.pod("es-data-2", p -> p.running())), "Changing"),
-                restless("a node comes", s -> s.scene(x -> x.size("data", 2).away("es-data-2")), "Changing"));
+                unsettled("a node is down", s -> s.scene(x -> x.away("es-data-2")), "Changing"),
+                unsettled("a node starts", s -> s.scene(x -> x.pod("es-data-2", p -> p.running())), "Changing"),
+                unsettled(
+                        "a node is being added",
+                        s -> s.scene(x -> x.size("data", 2).away("es-data-2")),
+                        "Changing"));
     }
 
-    private static Arguments restless(String name, Consumer<Scaled> change, String reason) {
+    private static Arguments unsettled(String name, Consumer<Scaled> change, String reason) {
         return Arguments.of(name, change, reason);
     }
 
@@ -348,9 +363,9 @@ class AutoscalerTest {
                 .isTrue();
     }
 
-    /** The figures of a living cluster change all the time: they alone are no reason to write. */
+    /** The measured values of a running cluster change all the time. This alone must not change the status. */
     @Test
-    void figuresAloneAreNotNews() {
+    void measuredValuesAloneDoNotChangeTheStatus() {
         AutoscalingStatus steady = entry("data", 3, "1Gi", DAY, null);
         assertThat(Scaled.three().recorded(steady).full(61, 61, 61).decide()).isEqualTo(steady);
         assertThat(Scaled.three().recorded(steady).full(66, 66, 66).decide()).isEqualTo(steady);
@@ -359,11 +374,11 @@ class AutoscalerTest {
     }
 
     @Test
-    void changeIsToldWithWhatWasSeenUntilTheNodeIsThere() {
+    void scaleUpAndItsCauseAreReportedUntilTheNodeExists() {
         AutoscalingStatus decided = Scaled.three()
                 .with(MANY_SHARDS)
                 .full(80, 80, 80)
-                .says(a -> a.shards(sevenCopies()))
+                .answers(a -> a.shards(sevenCopies()))
                 .decide();
         assertThat(decided)
                 .isEqualTo(new AutoscalingStatus(
@@ -386,7 +401,7 @@ class AutoscalerTest {
                         .targets("data", "minReplicas: 3, maxReplicas: 3, " + targets)
                         .capacity("es-data-0", "512Mi")
                         .full(80, 80, 80)
-                        .says(a -> a.shards(nineCopies()))
+                        .answers(a -> a.shards(nineCopies()))
                         .decide())
                 .returns("AtMaximum", AutoscalingStatus::reason)
                 .satisfies(e -> assertThat(e.message()).contains(message));
@@ -403,12 +418,12 @@ class AutoscalerTest {
     }
 
     @Test
-    void boundsThatMoveAreFollowedAtOnceAndAreAChange() {
+    void changedBoundsApplyImmediatelyAndCountAsScaling() {
         AutoscalingStatus recent = entry("data", 3, "1Gi", Duration.ofSeconds(10), null);
         assertThat(Scaled.three()
                         .recorded(recent)
                         .targets("data", "minReplicas: 4, maxReplicas: 5")
-                        .says(a -> a.detailsAge(null))
+                        .answers(a -> a.detailsAge(null))
                         .decide())
                 .returns(4, AutoscalingStatus::replicas)
                 .returns("ScaledUp", AutoscalingStatus::reason)
@@ -425,7 +440,7 @@ class AutoscalerTest {
                         .scene(s -> s.with("paused: true"))
                         .targets("data", "minReplicas: 1, maxReplicas: 2")
                         .decide())
-                .as("nothing is recorded that is not followed")
+                .as("a paused cluster records no new size")
                 .returns(3, AutoscalingStatus::replicas);
     }
 
@@ -441,7 +456,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void poolsThatDoNotScaleAreNotTold() {
+    void poolsWithoutAutoscalingAreNotReported() {
         assertThat(Scaled.three().decideAll())
                 .extracting(AutoscalingStatus::pool)
                 .isEqualTo(List.of("data"));

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A cluster with pools that scale themselves. Unless told otherwise the pool data is one, from one to five nodes, with
- * volumes of 1Gi that have this size, and its size has stood for a day.
+ * A cluster with autoscaling. By default, the pool "data" scales from one to five nodes, its volumes have a capacity of
+ * 1Gi, and its size last changed a day ago.
  */
 final class Scaled {
     static final long GIB = 1L << 30;
@@ -46,7 +46,7 @@ final class Scaled {
         return scaled;
     }
 
-    /** Three data nodes, recorded so. */
+    /** Three data nodes, with this size in the status. */
     static Scaled three() {
         return running("master 3 master", "data 3 data").recorded("data", 3, "1Gi");
     }
@@ -56,7 +56,7 @@ final class Scaled {
         return this;
     }
 
-    /** Further targets of the pool data. */
+    /** Adds autoscaling fields to the pool "data". */
     Scaled with(String fields) {
         return targets("data", "minReplicas: 1, maxReplicas: 5, " + fields);
     }
@@ -76,7 +76,7 @@ final class Scaled {
         return this;
     }
 
-    /** A record: when the size changed, and since when one node less would do (null: it would not). */
+    /** A status entry: the time since the last scaling, and how long one node fewer has been enough (or null). */
     static AutoscalingStatus entry(String pool, int replicas, String storage, Duration lastScale, Duration lowFor) {
         return new AutoscalingStatus(
                 pool,
@@ -95,14 +95,14 @@ final class Scaled {
         return this;
     }
 
-    Scaled says(Consumer<Answer> change) {
-        scene.says(change);
+    Scaled answers(Consumer<Answer> change) {
+        scene.answers(change);
         return this;
     }
 
     /** How full the disks of these data nodes are, in percent of 100 GiB. */
     Scaled full(int... percents) {
-        return says(a -> {
+        return answers(a -> {
             for (int i = 0; i < percents.length; i++) {
                 a.disk("es-data-" + i, PERCENT * GIB, (PERCENT - percents[i]) * GIB);
             }
@@ -115,7 +115,7 @@ final class Scaled {
         return this;
     }
 
-    /** The cluster as the user has it, with what is recorded. */
+    /** The resource with the user's spec and the recorded sizes in its status. */
     ElasticCluster asked() {
         ElasticCluster cluster = scene.wanted();
         cluster.setSpec(cluster.getSpec().withPools(this::scaling));
@@ -137,13 +137,13 @@ final class Scaled {
                 : p;
     }
 
-    Observation see() {
-        return scene.see();
+    Observation observe() {
+        return scene.observe();
     }
 
-    /** The cluster in the sizes that hold now. */
+    /** The resource with the autoscaled sizes in its spec. */
     ElasticCluster sized() {
-        return AutoscaledSizes.applyTo(asked(), see());
+        return AutoscaledSizes.applyTo(asked(), observe());
     }
 
     NodePool pool(String name) {
@@ -151,14 +151,14 @@ final class Scaled {
     }
 
     Plan plan() {
-        return Planner.plan(sized(), see(), Fixtures.NOW);
+        return Planner.plan(sized(), observe(), Fixtures.NOW);
     }
 
     List<AutoscalingStatus> decideAll() {
-        return Autoscaler.decide(sized(), see(), plan(), Fixtures.NOW);
+        return Autoscaler.decide(sized(), observe(), plan(), Fixtures.NOW);
     }
 
-    /** What is recorded for the pool data. */
+    /** The decision for the pool "data". */
     AutoscalingStatus decide() {
         return decideAll().stream()
                 .filter(e -> e.pool().equals("data"))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class CacheTrimmerTest {
     @Test
-    void leavesWhatIsReadOfAPod() {
+    void keepsOnlyThePodFieldsThatTheOperatorReads() {
         Pod pod = new PodBuilder()
                 .withNewMetadata()
                 .withName("es-data-0")
@@ -63,18 +63,18 @@ class CacheTrimmerTest {
 
     @Test
     void keepsEqualContainersAndTextsOnce() {
-        CacheTrimmer diet = new CacheTrimmer();
+        CacheTrimmer trimmer = new CacheTrimmer();
         StatefulSet one = statefulSet("one");
         StatefulSet two = statefulSet("two");
-        diet.apply(one);
-        diet.apply(two);
+        trimmer.apply(one);
+        trimmer.apply(two);
         assertThat(one.getSpec().getTemplate().getSpec().getContainers().getFirst())
                 .isSameAs(two.getSpec().getTemplate().getSpec().getContainers().getFirst());
         assertThat(two).isEqualTo(statefulSet("two"));
 
         ControllerRevision record =
                 new ControllerRevisionBuilder().withData(template(two)).build();
-        diet.apply(record);
+        trimmer.apply(record);
         PodTemplateSpec template = Revision.template(record).orElseThrow();
         assertThat(template).isEqualTo(two.getSpec().getTemplate());
         assertThat(template.getSpec().getContainers().getFirst())
@@ -82,13 +82,13 @@ class CacheTrimmerTest {
 
         ConfigMap first = configMap();
         ConfigMap second = configMap();
-        diet.apply(first);
-        diet.apply(second);
+        trimmer.apply(first);
+        trimmer.apply(second);
         assertThat(first.getData().get("prepare.sh")).isSameAs(second.getData().get("prepare.sh"));
-        diet.apply(new ConfigMap());
+        trimmer.apply(new ConfigMap());
     }
 
-    /** As the API server answers. */
+    /** The template as a map, as the API server returns it. */
     private static Map<?, ?> template(StatefulSet set) {
         return new ObjectMapper().convertValue(set.getSpec().getTemplate(), Map.class);
     }

@@ -29,60 +29,60 @@ class CertificateWatchTest {
 
     private Instant now = Instant.parse("2026-05-01T12:00:00Z");
     private final Deque<Runnable> work = new ArrayDeque<>();
-    private final List<ResourceID> news = new ArrayList<>();
+    private final List<ResourceID> notifications = new ArrayList<>();
     private final Map<String, Reply<List<NodeCertificate>>> answers = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
-    private final CertificateWatch watch = new CertificateWatch(() -> now, work::add, news::add);
+    private final CertificateWatch watch = new CertificateWatch(() -> now, work::add, notifications::add);
 
     @Test
     void nothingIsKnownBeforeNodesWereAsked() {
         answer(ONE, "a");
         assertThat(loaded(ONE)).isEmpty();
-        watch.ask(ES, List.of(ONE), this::door);
-        assertThat(loaded(ONE)).as("asked off this thread").isEmpty();
+        watch.ask(ES, List.of(ONE), this::fetch);
+        assertThat(loaded(ONE)).as("the request runs on another thread").isEmpty();
     }
 
-    /** Elasticsearch tells of files; it takes them up a little later. */
+    /** Elasticsearch reports the certificate files a few seconds before it loads them. */
     @Test
-    void certificateCountsOnceANodeHasToldOfItForAWhile() {
+    void certificateCountsAfterANodeHasReportedItForAWhile() {
         answer(ONE, "a");
         round(ONE);
         assertThat(loaded(ONE)).contains(Map.of("es-data-0", Set.of()));
-        pass(CertificateWatch.SETTLE.minusSeconds(1));
+        advance(CertificateWatch.SETTLE.minusSeconds(1));
         round(ONE);
         assertThat(loaded(ONE)).contains(Map.of("es-data-0", Set.of()));
-        assertThat(news).as("the first answer").containsExactly(ES);
-        pass(CertificateWatch.INTERVAL);
+        assertThat(notifications).as("the first answer").containsExactly(ES);
+        advance(CertificateWatch.INTERVAL);
         answer(ONE, "a", "b");
         round(ONE);
         assertThat(loaded(ONE)).contains(Map.of("es-data-0", Set.of("a")));
-        assertThat(news).containsExactly(ES, ES);
+        assertThat(notifications).containsExactly(ES, ES);
     }
 
     @Test
-    void certificateThatIsToldNoMoreCountsNoMore() {
+    void certificateThatIsNoLongerReportedDoesNotCount() {
         settled("a");
         answer(ONE, "b");
-        pass(CertificateWatch.INTERVAL);
+        advance(CertificateWatch.INTERVAL);
         round(ONE);
         assertThat(loaded(ONE)).contains(Map.of("es-data-0", Set.of()));
     }
 
     @ParameterizedTest
     @EnumSource(FailureKind.class)
-    void failureIsNoProofAndWhatWasToldLongAgoIsNoneEither(FailureKind problem) {
+    void failuresAndOldAnswersDoNotCount(FailureKind problem) {
         settled("a");
         answers.put("10.0.0.1", Reply.failure(problem, "no"));
-        pass(CertificateWatch.INTERVAL);
+        advance(CertificateWatch.INTERVAL);
         round(ONE);
-        assertThat(loaded(ONE)).as("told just now").contains(Map.of("es-data-0", Set.of("a")));
-        pass(CertificateWatch.FRESH);
+        assertThat(loaded(ONE)).as("the last answer is still fresh").contains(Map.of("es-data-0", Set.of("a")));
+        advance(CertificateWatch.FRESH);
         round(ONE);
         assertThat(loaded(ONE)).contains(Map.of("es-data-0", Set.of()));
     }
 
     @Test
-    void podMadeAnewHasToTellForItself() {
+    void answersOfThePreviousPodDoNotCount() {
         settled("a");
         RunningNode again = node("es-data-0", "u9", "10.0.0.1");
         assertThat(loaded(again)).contains(Map.of("es-data-0", Set.of()));
@@ -101,42 +101,42 @@ class CertificateWatchTest {
     @Test
     void oneRoundAtATimeAndNotTooOften() {
         answer(ONE, "a");
-        watch.ask(ES, List.of(ONE), this::door);
-        pass(CertificateWatch.INTERVAL);
-        watch.ask(ES, List.of(ONE), this::door);
+        watch.ask(ES, List.of(ONE), this::fetch);
+        advance(CertificateWatch.INTERVAL);
+        watch.ask(ES, List.of(ONE), this::fetch);
         assertThat(work).hasSize(1);
         work.remove().run();
-        pass(CertificateWatch.INTERVAL);
-        watch.ask(ES, List.of(ONE), this::door);
+        advance(CertificateWatch.INTERVAL);
+        watch.ask(ES, List.of(ONE), this::fetch);
         assertThat(work).hasSize(1);
         work.remove().run();
-        watch.ask(ES, List.of(ONE), this::door);
+        watch.ask(ES, List.of(ONE), this::fetch);
         assertThat(work).as("too early").isEmpty();
         assertThat(asked).hasSize(2);
     }
 
     @Test
-    void forgottenClusterIsUnknownAndHeardOfNoMore() {
+    void forgottenClusterIsUnknownAndCausesNoNotification() {
         settled("a");
-        pass(CertificateWatch.FRESH.plusSeconds(1));
-        watch.ask(ES, List.of(ONE), this::door);
+        advance(CertificateWatch.FRESH.plusSeconds(1));
+        watch.ask(ES, List.of(ONE), this::fetch);
         watch.forget(ES);
-        news.clear();
+        notifications.clear();
         work.remove().run();
-        assertThat(news).isEmpty();
+        assertThat(notifications).isEmpty();
         assertThat(loaded(ONE)).isEmpty();
     }
 
     private void settled(String serial) {
         answer(ONE, serial);
         round(ONE);
-        pass(CertificateWatch.SETTLE);
+        advance(CertificateWatch.SETTLE);
         round(ONE);
         assertThat(loaded(ONE)).contains(Map.of("es-data-0", Set.of(serial)));
     }
 
     private void round(RunningNode... nodes) {
-        watch.ask(ES, List.of(nodes), this::door);
+        watch.ask(ES, List.of(nodes), this::fetch);
         work.remove().run();
     }
 
@@ -144,7 +144,7 @@ class CertificateWatchTest {
         return watch.loaded(ES, List.of(nodes));
     }
 
-    private Reply<List<NodeCertificate>> door(Endpoint endpoint) {
+    private Reply<List<NodeCertificate>> fetch(Endpoint endpoint) {
         asked.add(endpoint.address().orElseThrow());
         return answers.get(endpoint.address().orElseThrow());
     }
@@ -157,7 +157,7 @@ class CertificateWatchTest {
                         .toList()));
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         now = now.plus(time);
     }
 

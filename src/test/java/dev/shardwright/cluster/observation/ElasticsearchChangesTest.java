@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the monitor does while a cluster is changed: details, and steps. */
+/** While a cluster changes, the monitor reads its details and runs steps. */
 class ElasticsearchChangesTest {
     private static final ResourceID ES = new ResourceID("es", "ns");
     private static final Target TARGET = new Target(List.of(), false, "op", "pw", List.of(), Optional.empty());
@@ -38,9 +38,12 @@ class ElasticsearchChangesTest {
 
     private final VirtualClock time = new VirtualClock();
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
-    private final List<ResourceID> news = new ArrayList<>();
+    private final List<ResourceID> notifications = new ArrayList<>();
     private final ElasticsearchMonitor monitor = new ElasticsearchMonitor(
-            time, target -> fake, news::add, new PollScheduler(new VirtualScheduler(time), Runnable::run, () -> 0));
+            time,
+            target -> fake,
+            notifications::add,
+            new PollScheduler(new VirtualScheduler(time), Runnable::run, () -> 0));
 
     @AfterEach
     void close() {
@@ -76,7 +79,7 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void aSizeIsKnownOnlyOfTheCopyThatToldIt() {
+    void sizeIsKnownOnlyForTheReportedShardCopy() {
         fake.shardsOn = Set.of("d-1");
         settle(PollMode.CHANGING);
         assertThat(details().orElseThrow().shards())
@@ -85,7 +88,7 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void anIndexThatIsNotToldIsNotGuessed() {
+    void unreportedIndexStaysUnknown() {
         fake.indices = List.of();
         settle(PollMode.CHANGING);
         assertThat(details().orElseThrow().indices()).isEmpty();
@@ -95,19 +98,19 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void sizesAreNoNewsAndShardsThatMovedAre() {
+    void movedShardsNotifyButChangedSizesDoNot() {
         settle(PollMode.CHANGING);
         fake.shardSize = Optional.of(78L);
         time.advance(SECOND);
-        assertThat(news).isEmpty();
+        assertThat(notifications).isEmpty();
         fake.shardsOn = Set.of("d-1");
         time.advance(SECOND);
-        assertThat(news).hasSize(1);
+        assertThat(notifications).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"health", "settings", "state", "indices", "disks", "sizes", "shutdowns"})
-    void withoutAnyOnePartThereAreNoFacts(String part) {
+    void factsAreNotFreshIfOneRequestFails(String part) {
         settle(PollMode.CHANGING);
         fake.failures.put(part, FailureKind.TIMED_OUT);
         time.advance(SECOND);
@@ -133,7 +136,7 @@ class ElasticsearchChangesTest {
         settle(PollMode.CHANGING);
         request(DRAIN);
         assertThat(details()).isEmpty();
-        assertThat(facts().known()).as("the rest stays").isPresent();
+        assertThat(facts().known()).as("the other facts remain").isPresent();
         fake.failures.put("disks", FailureKind.BUSY);
         time.advance(Duration.ZERO);
         assertThat(details()).as("the poll after the steps failed").isEmpty();
@@ -161,31 +164,31 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void factsThatMeanTheSameAreNewsAfterSteps() {
+    void unchangedFactsNotifyAfterSteps() {
         settle(PollMode.CHANGING);
         request(List.of(new ForgetShutdown("id")));
         time.advance(Duration.ZERO);
-        assertThat(news).hasSize(1);
+        assertThat(notifications).hasSize(1);
         time.advance(SECOND.multipliedBy(5));
-        assertThat(news).hasSize(1);
+        assertThat(notifications).hasSize(1);
     }
 
     @Test
-    void theWaitForFactsEndsWithAGoodPollOnly() {
+    void afterStepsOnlyASuccessfulPollNotifies() {
         settle(PollMode.ACTIVE);
         fake.failures.put("view", FailureKind.BUSY);
         time.advance(SECOND);
-        news.clear();
+        notifications.clear();
         request(List.of(new ForgetShutdown("id")));
         time.advance(Duration.ZERO);
-        assertThat(news).as("as broken as before").isEmpty();
+        assertThat(notifications).as("the poll still fails").isEmpty();
         fake.failures.clear();
         time.advance(SECOND);
-        assertThat(news).hasSize(1);
+        assertThat(notifications).hasSize(1);
     }
 
     @Test
-    void nothingIsClearedOverAnExclusionThatCameMeanwhile() {
+    void exclusionsAreNotClearedIfAnotherClientAddedOne() {
         settle(PollMode.CHANGING);
         VotingExclusion ours = new VotingExclusion("id-m-1", "m-1");
         VotingExclusion theirs = new VotingExclusion("id-x", "x");
@@ -213,7 +216,7 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void aStepThatFailsEndsTheRequestAndIsToldUntilOneSucceeds() {
+    void failedStepEndsTheRequestAndIsReportedUntilOneSucceeds() {
         settle(PollMode.CHANGING);
         fake.failures.put("exclude", FailureKind.FORBIDDEN);
         request(List.of(new ExcludeFromVoting("m-0"), new Drain(Set.of())));
@@ -222,7 +225,7 @@ class ElasticsearchChangesTest {
         StepFailure trouble = facts().stepFailure().orElseThrow();
         assertThat(trouble.message()).isEqualTo("Excluding from voting: m-0 failed: exclude was refused.");
         assertThat(trouble.at()).isEqualTo(time.instant());
-        assertThat(details()).as("the facts are read all the same").isPresent();
+        assertThat(details()).as("the facts are still read").isPresent();
         time.advance(SECOND.multipliedBy(10));
         assertThat(facts().stepFailure()).contains(trouble);
 
@@ -233,7 +236,7 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void stepsThatFailAgainAndAgainAreNoStorm() {
+    void failingStepsAreRateLimited() {
         settle(PollMode.CHANGING);
         fake.failures.put("drain", FailureKind.FORBIDDEN);
         request(DRAIN);
@@ -244,19 +247,19 @@ class ElasticsearchChangesTest {
         assertThat(fake.count("drain")).isBetween(9L, 11L);
     }
 
-    /** Nothing can be done where no node runs, and that is told as ever; nobody is asked for long. */
+    /** If no node runs, a step fails and the failure is reported. The polls stop soon afterwards. */
     @Test
     void stepsWhereNoNodeRunsAreTriedAndFail() {
         fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
         fake.failures.put("drain", FailureKind.NO_ENDPOINT);
         settle(PollMode.CHANGING);
-        news.clear();
+        notifications.clear();
         time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
         request(DRAIN);
         time.advance(Duration.ZERO);
         assertThat(facts().stepFailure()).isPresent();
-        assertThat(news).hasSize(1);
+        assertThat(notifications).hasSize(1);
         for (int i = 0; i < 1000; i++) {
             request(DRAIN);
             time.advance(Duration.ofMillis(10));
@@ -269,7 +272,7 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void aBugInAStepIsAStepThatFailed() {
+    void exceptionInAStepCountsAsAFailure() {
         settle(PollMode.CHANGING);
         fake.whenAsked = Optional.of(asked -> {
             if (asked.equals("drain")) {
@@ -305,11 +308,11 @@ class ElasticsearchChangesTest {
         time.advance(SECOND.multipliedBy(10));
         assertThat(fake.count("drain")).isZero();
         assertThat(details()).isPresent();
-        assertThat(news).hasSize(1);
+        assertThat(notifications).hasSize(1);
     }
 
     @Test
-    void afterStepsAQuietClusterIsReadInFull() {
+    void afterStepsASteadyClusterIsReadCompletely() {
         settle(PollMode.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
         time.advance(Duration.ZERO);
@@ -317,7 +320,7 @@ class ElasticsearchChangesTest {
     }
 
     @Test
-    void furtherStepsOnAQuietClusterNeedNotWaitForItsNextPoll() {
+    void stepsOnASteadyClusterDoNotWaitForTheNextPoll() {
         settle(PollMode.STEADY);
         request(List.of(new ExcludeFromVoting("m-0")));
         time.advance(Duration.ZERO);
@@ -340,7 +343,7 @@ class ElasticsearchChangesTest {
         assertThat(facts()).isEqualTo(ElasticsearchFacts.NONE);
     }
 
-    /** A large cluster takes long to read: it is read half of the time at most, and what is known stays usable. */
+    /** A large cluster takes long to read. Polls use at most half of the time, and the facts stay usable. */
     @Test
     void largeClusterIsReadLessOften() {
         fake.whenAsked = Optional.of(asked -> {
@@ -360,16 +363,16 @@ class ElasticsearchChangesTest {
         assertThat(fake.count("state")).isEqualTo(10);
     }
 
-    /** Watches until the first poll is done, and counts from there. */
-    private void settle(PollMode interest) {
-        watch(interest);
+    /** Watches until the first poll is done, and then clears the recorded requests and notifications. */
+    private void settle(PollMode mode) {
+        watch(mode);
         time.advance(Duration.ZERO);
         fake.requests.clear();
-        news.clear();
+        notifications.clear();
     }
 
-    private void watch(PollMode interest) {
-        monitor.watch(ES, TARGET, interest);
+    private void watch(PollMode mode) {
+        monitor.watch(ES, TARGET, mode);
     }
 
     private void request(List<ElasticsearchStep> steps) {

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 class ElasticsearchMonitorTest {
     private static final ResourceID ES = new ResourceID("es", "ns");
     private static final Target TARGET = target("10.0.0.1");
-    private static final Target NOBODY = new Target(List.of(), false, "op", "pw", List.of(), Optional.empty());
+    private static final Target NO_ENDPOINTS = new Target(List.of(), false, "op", "pw", List.of(), Optional.empty());
     private static final Duration STEADY_AGE = Duration.ofSeconds(80);
 
     private final VirtualClock time = new VirtualClock();
     private VirtualScheduler scheduler;
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
-    private final List<ResourceID> news = new CopyOnWriteArrayList<>();
+    private final List<ResourceID> notifications = new CopyOnWriteArrayList<>();
     private double jitter;
     private ElasticsearchMonitor monitor = monitor(() -> jitter);
 
@@ -45,11 +45,11 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void knowsNothingBeforeItAsked() {
+    void hasNoFactsBeforeTheFirstPoll() {
         assertThat(monitor.facts(ES)).isEqualTo(ElasticsearchFacts.NONE);
         monitor.watch(ES, TARGET, PollMode.STEADY);
         assertThat(monitor.facts(ES)).isEqualTo(ElasticsearchFacts.NONE);
-        assertThat(fake.requests).as("watch itself asks nothing").isEmpty();
+        assertThat(fake.requests).as("watch() sends no request").isEmpty();
     }
 
     @Test
@@ -65,11 +65,11 @@ class ElasticsearchMonitorTest {
                         new Node("d-0", "id-d-0", Optional.of("8.19.21"), List.of("data"), Map.of()),
                         new Node("m-0", "id-m-0", Optional.of("8.19.21"), List.of("master"), Map.of()));
         assertThat(known.health().status()).isEqualTo(ClusterHealth.Status.GREEN);
-        assertThat(news).containsExactly(ES);
+        assertThat(notifications).containsExactly(ES);
     }
 
     @Test
-    void steadyAsksSixTimesInAnyMinute() {
+    void steadyModeSendsSixRequestsPerMinute() {
         settle();
         time.advance(Duration.ofMinutes(60));
         assertThat(fake.mostInAMinute()).isEqualTo(6);
@@ -100,7 +100,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void watchingAgainAndAgainCostsNothing() {
+    void repeatedWatchCallsSendNoExtraRequests() {
         settle();
         for (int i = 0; i < 600; i++) {
             monitor.watch(ES, TARGET, PollMode.STEADY);
@@ -111,7 +111,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void activeAsksEverySecond() {
+    void activeModePollsEverySecond() {
         monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.advance(Duration.ZERO);
         fake.requests.clear();
@@ -123,7 +123,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void moreInterestPollsAtOnceAndLessGoesBackToTheBudget() {
+    void activeModePollsImmediatelyAndSteadyModeRestoresTheRate() {
         settle();
         monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.advance(Duration.ZERO);
@@ -136,7 +136,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void looksCloserWhenTheHealthChanged() {
+    void readsTheNodesWhenTheHealthChanged() {
         settle();
         fake.nodes = List.of(fake.nodes.get(1));
         time.advance(Duration.ofSeconds(10));
@@ -144,7 +144,7 @@ class ElasticsearchMonitorTest {
         assertThat(fresh(STEADY_AGE).orElseThrow().nodes())
                 .extracting(Node::name)
                 .containsExactly("m-0");
-        assertThat(news).containsExactly(ES, ES);
+        assertThat(notifications).containsExactly(ES, ES);
     }
 
     @Test
@@ -158,7 +158,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void aVersionThatIsNotToldIsUnknownAndAskedForWithinTheBudget() {
+    void unreportedVersionIsUnknownAndRetriedWithinTheRateLimit() {
         fake.silentNode = Optional.of("d-0");
         settle();
         time.advance(Duration.ofMinutes(10));
@@ -170,7 +170,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void troubleEndsFreshnessAtOnceAndKeepsWhatWasKnown() {
+    void failedPollKeepsTheFactsButTheyAreNotFresh() {
         settle();
         Instant before = time.instant();
         fake.failure = Optional.of(FailureKind.TIMED_OUT);
@@ -190,8 +190,8 @@ class ElasticsearchMonitorTest {
 
         fake.failure = Optional.empty();
         time.advance(Duration.ofSeconds(10));
-        assertThat(fresh(Duration.ofSeconds(1))).as("everything was read anew").isPresent();
-        assertThat(news).as("known, timed out, unreachable, well").hasSize(4);
+        assertThat(fresh(Duration.ofSeconds(1))).as("everything was read again").isPresent();
+        assertThat(notifications).as("known, timed out, unreachable, recovered").hasSize(4);
     }
 
     /** Prometheus asks for all clusters at once, and must not wait for those that do not answer. */
@@ -210,7 +210,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void aNewAddressIsTriedAtOnceInTrouble() {
+    void newAddressIsTriedImmediatelyAfterAFailure() {
         fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
         settle();
         fake.failure = Optional.empty();
@@ -221,45 +221,45 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void nobodyIsAskedAgainAndAgainWhereNoNodeRuns() {
+    void pollsStopWhileNoNodeRuns() {
         fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
-        monitor.watch(ES, NOBODY, PollMode.ACTIVE);
+        monitor.watch(ES, NO_ENDPOINTS, PollMode.ACTIVE);
         time.advance(Duration.ZERO);
         assertThat(monitor.facts(ES).pollFailure().orElseThrow().problem()).isEqualTo(FailureKind.NO_ENDPOINT);
-        assertThat(news).containsExactly(ES);
+        assertThat(notifications).containsExactly(ES);
         fake.requests.clear();
         time.advance(Duration.ofMinutes(5));
-        monitor.watch(ES, NOBODY, PollMode.ACTIVE);
+        monitor.watch(ES, NO_ENDPOINTS, PollMode.ACTIVE);
         time.advance(Duration.ofMinutes(5));
         assertThat(fake.requests).isEmpty();
 
         fake.failure = Optional.empty();
         monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.advance(Duration.ZERO);
-        assertThat(fresh(Duration.ofSeconds(1))).as("asked at once").isPresent();
+        assertThat(fresh(Duration.ofSeconds(1))).as("polled immediately").isPresent();
         fake.requests.clear();
         time.advance(Duration.ofSeconds(3));
         assertThat(fake.count("health")).isEqualTo(3);
     }
 
-    /** The last node has gone: what was known counts no more before that is found out, and is asked for as ever. */
+    /** After the last node has stopped, one more poll fails and invalidates the facts. Then the polls stop. */
     @Test
-    void clusterWhoseNodesGoIsAskedOnceMore() {
+    void clusterIsPolledOnceAfterItsLastNodeStops() {
         monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.advance(Duration.ZERO);
-        monitor.watch(ES, NOBODY, PollMode.ACTIVE);
+        monitor.watch(ES, NO_ENDPOINTS, PollMode.ACTIVE);
         fake.failure = Optional.of(FailureKind.NO_ENDPOINT);
         time.advance(Duration.ofSeconds(1));
         assertThat(fresh(STEADY_AGE)).isEmpty();
-        assertThat(news).hasSize(2);
+        assertThat(notifications).hasSize(2);
         fake.requests.clear();
         time.advance(Duration.ofMinutes(1));
         assertThat(fake.requests).isEmpty();
     }
 
-    /** A node that cannot be reached is one that may answer the next time. */
+    /** An unreachable node may answer the next request. */
     @Test
-    void nodesThatDoNotAnswerAreAskedOn() {
+    void unreachableNodesAreStillPolled() {
         fake.failure = Optional.of(FailureKind.UNREACHABLE);
         monitor.watch(ES, TARGET, PollMode.ACTIVE);
         time.advance(Duration.ofSeconds(5));
@@ -267,17 +267,17 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void countersAndTimesAreNoNews() {
+    void changedCountersAndTimesDoNotNotify() {
         settle();
         fake.initializingShards = 7;
         time.advance(Duration.ofMinutes(5));
-        assertThat(news).containsExactly(ES);
+        assertThat(notifications).containsExactly(ES);
         assertThat(fresh(STEADY_AGE).orElseThrow().health().initializingShards())
                 .isEqualTo(7);
     }
 
     @Test
-    void twoClustersUnderOneAddressAreTrouble() {
+    void twoClustersAtOneAddressAreAFailure() {
         settle();
         fake.healthName = "another";
         time.advance(Duration.ofSeconds(10));
@@ -286,7 +286,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void outlivesEveryException() {
+    void pollsContinueAfterAnException() {
         settle();
         fake.bug = Optional.of(new IllegalStateException("bug"));
         time.advance(Duration.ofSeconds(20));
@@ -297,7 +297,7 @@ class ElasticsearchMonitorTest {
     }
 
     @Test
-    void forgets() {
+    void forgetClosesTheConnectionAndStopsThePolls() {
         settle();
         monitor.forget(ES);
         assertThat(monitor.facts(ES)).isEqualTo(ElasticsearchFacts.NONE);
@@ -309,7 +309,7 @@ class ElasticsearchMonitorTest {
     @Test
     void aClusterThatHangsAndAListenerThatHangsDelayNoOther() {
         CountDownLatch released = new CountDownLatch(1);
-        Set<ResourceID> heard = ConcurrentHashMap.newKeySet();
+        Set<ResourceID> notified = ConcurrentHashMap.newKeySet();
         Target hanging = new Target(List.of(), false, "hangs", "", List.of(), Optional.empty());
         InstantSource clock = InstantSource.system();
         ElasticsearchMonitor real = new ElasticsearchMonitor(
@@ -320,7 +320,7 @@ class ElasticsearchMonitorTest {
                     return one;
                 },
                 id -> {
-                    heard.add(id);
+                    notified.add(id);
                     ScriptedElasticsearch.hang(released);
                 });
         try (real) {
@@ -328,12 +328,12 @@ class ElasticsearchMonitorTest {
             for (int i = 0; i < 20; i++) {
                 real.watch(new ResourceID("good" + i, "ns"), TARGET, PollMode.ACTIVE);
             }
-            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(10)).until(() -> heard.size() == 20);
-            Instant heardAll = clock.instant();
-            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(10)).until(() -> heard.stream()
+            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(10)).until(() -> notified.size() == 20);
+            Instant allNotifiedAt = clock.instant();
+            await().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(10)).until(() -> notified.stream()
                     .allMatch(id -> real.facts(id)
                             .known()
-                            .filter(known -> known.at().isAfter(heardAll))
+                            .filter(known -> known.at().isAfter(allNotifiedAt))
                             .isPresent()));
             assertThat(real.facts(new ResourceID("hangs", "ns"))).isEqualTo(ElasticsearchFacts.NONE);
         } finally {
@@ -349,11 +349,11 @@ class ElasticsearchMonitorTest {
                     fake.targets.add(target);
                     return fake;
                 },
-                news::add,
+                notifications::add,
                 new PollScheduler(scheduler, Runnable::run, random));
     }
 
-    /** Watches until the first poll is done, and counts from there. */
+    /** Watches until the first poll is done, and then clears the recorded requests. */
     private void settle() {
         monitor.watch(ES, TARGET, PollMode.STEADY);
         time.advance(Duration.ofSeconds((long) (3 * jitter)));

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node brings a pass of those clusters whose zones it changes, and of no other. */
+/** A change of a Kubernetes node triggers a reconcile only for the clusters whose zones it changes. */
 class KubernetesNodesTest {
     private static final Node PLAIN = node(Map.of("disk", "ssd"));
     private static final Node IN_A = node(Map.of("zone", "a"));
@@ -24,7 +24,7 @@ class KubernetesNodesTest {
     private static final Node IN_RACK = node(Map.of("zone", "b", "rack", "1"));
 
     private final FakeWatches watches = new FakeWatches();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> notified = new ArrayList<>();
     private final KubernetesNodes nodes = nodes(watches);
     private final ElasticCluster byZone = cluster("by-zone", "zone");
     private final ElasticCluster byRack = cluster("by-rack", "rack");
@@ -44,36 +44,36 @@ class KubernetesNodesTest {
     }
 
     @Test
-    void nodeOfAZoneIsNewsToThoseWhoAskForThatKey() {
+    void zoneChangeNotifiesTheClustersWithThatZoneKey() {
         watches.add("nodes", IN_A);
-        assertThat(told).containsExactly("by-zone");
+        assertThat(notified).containsExactly("by-zone");
         assertThat(nodes.zones(byZone)).isEqualTo(Map.of("host", "a"));
         assertThat(nodes.zones(byRack)).isEmpty();
         watches.update("nodes", IN_A, IN_B);
-        assertThat(told).containsExactly("by-zone", "by-zone");
+        assertThat(notified).containsExactly("by-zone", "by-zone");
         watches.update("nodes", IN_B, IN_RACK);
-        assertThat(told).containsExactly("by-zone", "by-zone", "by-rack");
+        assertThat(notified).containsExactly("by-zone", "by-zone", "by-rack");
         watches.delete("nodes", IN_RACK);
-        assertThat(told).hasSize(5);
+        assertThat(notified).hasSize(5);
     }
 
     @Test
-    void heartbeatsAndLabelsOfOthersAreNoNews() {
+    void heartbeatsAndOtherLabelsDoNotNotify() {
         watches.add("nodes", PLAIN);
         watches.update("nodes", PLAIN, node(Map.of("disk", "none")));
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
         watches.add("nodes", IN_A);
-        told.clear();
+        notified.clear();
         watches.update(
                 "nodes", IN_A, new NodeBuilder(IN_A).withNewStatus().endStatus().build());
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
     }
 
     @Test
-    void forgottenClusterIsToldNothing() {
+    void forgottenClusterIsNotNotified() {
         nodes.forget(ResourceID.fromResource(byZone));
         watches.add("nodes", IN_A);
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
     }
 
     @Test
@@ -91,7 +91,7 @@ class KubernetesNodesTest {
                 watches.client(),
                 Set.of("zone", "rack"),
                 InstantSource.system(),
-                cluster -> told.add(cluster.getName()));
+                cluster -> notified.add(cluster.getName()));
     }
 
     private static ElasticCluster cluster(String name, String key) {

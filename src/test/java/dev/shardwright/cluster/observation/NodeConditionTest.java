@@ -13,31 +13,37 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** #780, ECK #3231, #8049: the reason why a node does not start stands in the status. */
+/** #780, ECK #3231, #8049: the status shows why a node does not start. */
 class NodeConditionTest {
     @Test
     void readyPodIsAMember() {
-        is(pod().ready().build(), State.Member, "");
+        assertCondition(pod().ready().build(), State.Member, "");
     }
 
     @Test
     void runningPodThatIsNotReadyJoins() {
-        is(pod().running().build(), State.Joining, "");
+        assertCondition(pod().running().build(), State.Joining, "");
     }
 
     /** opensearch-k8s-operator #405. */
     @Test
     void otherContainerDoesNotHideARunningElasticsearch() {
-        is(pod().readyBesideBrokenHelper().build(), State.Unready, "container help: ImagePullBackOff: no such image");
-        is(pod().running().brokenHelper().build(), State.Joining, "container help: ImagePullBackOff: no such image");
+        assertCondition(
+                pod().readyBesideBrokenHelper().build(),
+                State.Unready,
+                "container help: ImagePullBackOff: no such image");
+        assertCondition(
+                pod().running().brokenHelper().build(),
+                State.Joining,
+                "container help: ImagePullBackOff: no such image");
         Pod neverRan = pod().waiting("CreateContainerConfigError", "no key", 0, null)
                 .helper()
                 .build();
-        is(neverRan, State.Failing, "container elasticsearch: CreateContainerConfigError: no key");
+        assertCondition(neverRan, State.Failing, "container elasticsearch: CreateContainerConfigError: no key");
         assertThat(NodeCondition.everRan(neverRan)).isFalse();
     }
 
-    /** Nobody reports the containers of a lost Kubernetes node any more, and they seem to be ready for ever. */
+    /** The container statuses on a lost Kubernetes node are no longer updated, so they stay ready. */
     @Test
     void podOfALostKubernetesNodeIsNotReady() {
         Pod pod = pod().condition("ContainersReady", "True")
@@ -45,20 +51,21 @@ class NodeConditionTest {
                 .running()
                 .build();
         pod.getStatus().getContainerStatuses().getFirst().setReady(true);
-        is(pod, State.Joining, "");
+        assertCondition(pod, State.Joining, "");
     }
 
     @Test
     void newPodIsScheduledThenStarts() {
-        is(pod().withoutStatus(), State.Scheduling, "");
-        is(pod().initWaiting("prepare", "PodInitializing", null, 0, null).build(), State.Starting, "");
+        assertCondition(pod().withoutStatus(), State.Scheduling, "");
+        assertCondition(
+                pod().initWaiting("prepare", "PodInitializing", null, 0, null).build(), State.Starting, "");
     }
 
     @Test
-    void unschedulablePodSaysWhatTheSchedulerSays() {
+    void unschedulablePodReportsTheSchedulerMessage() {
         Pod pod = pod().unschedulable("0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules.")
                 .build();
-        is(
+        assertCondition(
                 pod,
                 State.Scheduling,
                 "no Kubernetes node fits: 0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules.");
@@ -66,15 +73,18 @@ class NodeConditionTest {
     }
 
     @Test
-    void imageThatIsNotThereFails() {
+    void missingImageFails() {
         Pod pod = pod().waiting("ImagePullBackOff", "Back-off pulling image \"elastic:nope\"", 0, null)
                 .build();
-        is(pod, State.Failing, "container elasticsearch: ImagePullBackOff: Back-off pulling image \"elastic:nope\"");
+        assertCondition(
+                pod,
+                State.Failing,
+                "container elasticsearch: ImagePullBackOff: Back-off pulling image \"elastic:nope\"");
         assertThat(NodeCondition.everRan(pod)).isFalse();
     }
 
     @Test
-    void crashLoopTellsTheLastWordsNotTheBackOff() {
+    void crashLoopReportsTheTerminationMessage() {
         Pod pod = pod().waiting(
                         "CrashLoopBackOff",
                         "back-off 5m0s restarting failed container",
@@ -92,17 +102,17 @@ class NodeConditionTest {
         assertThat(NodeCondition.everRan(pod)).isTrue();
     }
 
-    /** As Elasticsearch 9.5.3 writes it to the file for Kubernetes. */
+    /** The message is what Elasticsearch 9.5.3 writes to the termination log. */
     @Test
-    void nodeThatCannotStartTellsItsOwnError() {
+    void nodeThatCannotStartReportsItsError() {
         String error = "The index [ancient/x] created in version [7.17.29] must be marked as read-only";
-        is(
+        assertCondition(
                 pod().ended(1, "Error", "fatal exception while booting Elasticsearch: " + error + "\n")
                         .build(),
                 State.Failing,
                 "container elasticsearch ended with exit code 1: fatal exception while booting Elasticsearch: "
                         + error);
-        is(
+        assertCondition(
                 pod().ended(78, "Error", "node validation exception\nbootstrap check failure [1] of [1]: too low: \n")
                         .build(),
                 State.Failing,
@@ -110,9 +120,9 @@ class NodeConditionTest {
                         + " [1]: too low");
     }
 
-    /** Between two crashes, the container runs. What is wrong stays known. */
+    /** The container runs between two crashes. The cause is still reported during that time. */
     @Test
-    void nodeThatStartsAgainAfterACrashTellsTheCause() {
+    void nodeThatRestartsAfterACrashReportsTheCause() {
         Pod pod = pod().running().build();
         ContainerStatus status = pod.getStatus().getContainerStatuses().getFirst();
         status.setRestartCount(1);
@@ -124,7 +134,7 @@ class NodeConditionTest {
                 .withMessage("the index [ancient] is too old")
                 .endTerminated()
                 .build());
-        is(
+        assertCondition(
                 pod,
                 State.Joining,
                 "container elasticsearch: starts again; the last start ended with exit code 1: the index [ancient] is"
@@ -139,23 +149,23 @@ class NodeConditionTest {
         pod.getStatus().setConditions(List.of(ready));
         assertThat(NodeCondition.hasFailingContainer(pod)).isTrue();
         ready.setLastTransitionTime("2026-05-03T07:00:00Z");
-        is(pod, State.Joining, "");
+        assertCondition(pod, State.Joining, "");
         pod.getStatus().setConditions(List.of());
 
         status.getLastState().getTerminated().setFinishedAt("2026-05-01T13:00:20Z");
-        is(pod, State.Joining, "");
+        assertCondition(pod, State.Joining, "");
         status.getLastState().getTerminated().setFinishedAt("2026-05-01T11:00:20Z");
         status.getLastState().getTerminated().setExitCode(137);
-        is(pod, State.Joining, "");
+        assertCondition(pod, State.Joining, "");
     }
 
     @Test
-    void crashLoopWithoutLastWordsTellsTheBackOff() {
-        is(
+    void crashLoopWithoutATerminationMessageReportsTheBackOff() {
+        assertCondition(
                 pod().waiting("CrashLoopBackOff", "back-off 10s", 1, null).build(),
                 State.Failing,
                 "container elasticsearch: CrashLoopBackOff: back-off 10s");
-        is(
+        assertCondition(
                 pod().waiting("CreateContainerConfigError", null, 0, null).build(),
                 State.Failing,
                 "container elasticsearch: CreateContainerConfigError: no message");
@@ -170,9 +180,12 @@ class NodeConditionTest {
                         2,
                         "vm.max_map_count on Kubernetes node n1 is 65530")
                 .build();
-        is(pod, State.Failing, "container prepare: CrashLoopBackOff: vm.max_map_count on Kubernetes node n1 is 65530");
+        assertCondition(
+                pod,
+                State.Failing,
+                "container prepare: CrashLoopBackOff: vm.max_map_count on Kubernetes node n1 is 65530");
         assertThat(NodeCondition.everRan(pod)).as("Elasticsearch itself").isFalse();
-        is(
+        assertCondition(
                 pod().prepared(1, "the volume is not writable").build(),
                 State.Failing,
                 "container prepare ended with exit code 1: the volume is not writable");
@@ -189,8 +202,8 @@ class NodeConditionTest {
     }
 
     @Test
-    void endedContainerWithoutMessageSaysTheReasonOrNothingButNeverNull() {
-        is(
+    void missingMessageIsNeverReportedAsNull() {
+        assertCondition(
                 pod().ended(137, "Error", null).build(),
                 State.Failing,
                 "container elasticsearch ended with exit code 137: Error");
@@ -201,15 +214,15 @@ class NodeConditionTest {
 
     /** U7 */
     @Test
-    void containerThatNeedsTooMuchMemorySaysItsLimit() {
+    void oomKilledContainerReportsItsLimit() {
         String why =
                 "it needed more memory than its limit of 700Mi (OOMKilled): increase the limit, or reduce the heap";
         String log = "ERROR: Elasticsearch died while starting up, with exit code 137";
-        is(
+        assertCondition(
                 pod().limitedTo("700Mi").ended(137, "OOMKilled", log).build(),
                 State.Failing,
                 "container elasticsearch ended with exit code 137: " + why);
-        is(
+        assertCondition(
                 pod().limitedTo("700Mi").crashing(137, "OOMKilled", log).build(),
                 State.Failing,
                 "container elasticsearch: CrashLoopBackOff: " + why);
@@ -235,7 +248,7 @@ class NodeConditionTest {
                                 + "\\nbootstrap check failure [1] of [1]: " + CHECK + "; for more information see [y]",
                         "")
                 + SHUTDOWN;
-        is(
+        assertCondition(
                 pod().crashing(78, "Error", log).build(),
                 State.Failing,
                 "container elasticsearch: CrashLoopBackOff: a bootstrap check failed: bootstrap check failure [1] of"
@@ -264,38 +277,38 @@ class NodeConditionTest {
                         ",\"error.type\":\"java.lang.IllegalArgumentException\",\"error.message\":\"unknown setting [x]\"")
                 + event("ERROR", "another one", "")
                 + SHUTDOWN;
-        is(
+        assertCondition(
                 pod().ended(1, "Error", log).build(),
                 State.Failing,
                 "container elasticsearch ended with exit code 1: fatal exception while booting Elasticsearch: unknown"
                         + " setting [x]");
-        is(
+        assertCondition(
                 pod().ended(1, "Error", SHUTDOWN).build(),
                 State.Failing,
                 "container elasticsearch ended with exit code 1: Error");
     }
 
     @Test
-    void containerThatEndedWellIsNoFailure() {
+    void exitCodeZeroIsNotAFailure() {
         assertThat(NodeCondition.of(pod().ended(0, "Completed", null).build()).state())
                 .isEqualTo(State.Starting);
     }
 
     @Test
     void evictedPodFails() {
-        is(
+        assertCondition(
                 pod().failed("Evicted", "The node was low on resource: memory.").build(),
                 State.Failing,
                 "pod failed: The node was low on resource: memory.");
     }
 
     @Test
-    void podThatIsDeletedLeavesWhateverElseItDoes() {
-        is(pod().ready().leaving().build(), State.Leaving, "");
-        is(pod().waiting("CrashLoopBackOff", "x", 3, "y").leaving().build(), State.Leaving, "");
+    void terminatingPodIsAlwaysLeaving() {
+        assertCondition(pod().ready().leaving().build(), State.Leaving, "");
+        assertCondition(pod().waiting("CrashLoopBackOff", "x", 3, "y").leaving().build(), State.Leaving, "");
     }
 
-    private static void is(Pod pod, State state, String message) {
+    private static void assertCondition(Pod pod, State state, String message) {
         assertThat(NodeCondition.of(pod)).isEqualTo(new NodeCondition(state, message));
     }
 

@@ -18,7 +18,7 @@ class PrepareReportTest {
         assertThat(PrepareReport.of(pod().reports(data, offer).build())).contains(new PrepareReport(empty, expected));
     }
 
-    /** What cannot be understood is not known; above all it is not "empty". */
+    /** An invalid report means "unknown". It must never count as "empty". */
     @ParameterizedTest
     @NullSource
     @ValueSource(
@@ -37,12 +37,12 @@ class PrepareReportTest {
                 "{\"data\":\"empty\",\"offer\":\"none\"",
                 "the volume is not writable",
             })
-    void garbageIsNoReport(String message) {
+    void invalidMessageGivesNoReport(String message) {
         assertThat(PrepareReport.of(pod().prepared(0, message).build())).isEmpty();
     }
 
     @Test
-    void failedOrUnfinishedPrepareIsNoReport() {
+    void failedOrUnfinishedPrepareGivesNoReport() {
         assertThat(PrepareReport.of(pod().prepared(1, "{\"data\":\"empty\",\"offer\":\"none\"}")
                         .build()))
                 .isEmpty();

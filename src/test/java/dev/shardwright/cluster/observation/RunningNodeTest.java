@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which nodes must prove what they trust before an authority is replaced. */
+/** Which nodes must report their certificates before a certificate authority is replaced. */
 class RunningNodeTest {
     private static final ElasticCluster CLUSTER = Fixtures.cluster();
 
@@ -39,7 +39,8 @@ class RunningNodeTest {
                 Arguments.of(
                         "one that is being deleted", pod().ready().leaving().build(), true),
                 Arguments.of("one whose sidecar fails", sidecarFails, true),
-                Arguments.of("one that no host takes", pod().unschedulable("no").build(), false),
+                Arguments.of(
+                        "one that is unschedulable", pod().unschedulable("no").build(), false),
                 Arguments.of(
                         "one that crashes",
                         pod().waiting("CrashLoopBackOff", "", 3, "x").build(),
@@ -55,7 +56,7 @@ class RunningNodeTest {
     }
 
     @Test
-    void isAskedByItsAddressUnderTheNameOfItsCertificate() {
+    void endpointHasThePodIpAndTheHostNameOfTheCertificate() {
         Pod pod = new PodBuilder(pod().ready().build())
                 .editStatus()
                 .withPodIP("10.0.0.7")

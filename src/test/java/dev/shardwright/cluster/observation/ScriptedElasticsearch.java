@@ -31,8 +31,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * A cluster of two nodes with answers that a test sets. {@code SimElasticsearch} cannot be used here: its answers follow from
- * what the cluster does, and the monitor must also handle answers that hang, or that contradict each other.
+ * A cluster of two nodes with answers that a test sets. {@code SimElasticsearch} cannot be used here: its answers
+ * follow from what the cluster does, and the monitor must also handle answers that hang, or that contradict each other.
  */
 final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     private final InstantSource clock;
@@ -46,7 +46,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     Optional<RuntimeException> bug = Optional.empty();
     Optional<String> silentNode = Optional.empty();
     Optional<CountDownLatch> hangs = Optional.empty();
-    Map<String, FailureKind> failures = new HashMap<>(); // of single questions and changes
+    Map<String, FailureKind> failures = new HashMap<>(); // by request name
     Optional<Consumer<String>> whenAsked = Optional.empty();
     Set<String> draining = Set.of();
     Set<String> shardsOn = Set.of("d-0");

@@ -23,8 +23,8 @@ class UpgradeWatchTest {
 
     private Instant now = Fixtures.NOW;
     private final Deque<Runnable> work = new ArrayDeque<>();
-    private final List<ResourceID> news = new ArrayList<>();
-    private final UpgradeWatch watch = new UpgradeWatch(() -> now, work::add, news::add);
+    private final List<ResourceID> notifications = new ArrayList<>();
+    private final UpgradeWatch watch = new UpgradeWatch(() -> now, work::add, notifications::add);
 
     @Test
     void readsInTheBackgroundAndNotTooOften() {
@@ -35,7 +35,7 @@ class UpgradeWatchTest {
         assertThat(work).hasSize(1);
         work.remove().run();
         assertThat(watch.reading(ES)).contains(new UpgradeReading(now, now, GOOD));
-        assertThat(news).containsExactly(ES);
+        assertThat(notifications).containsExactly(ES);
 
         watch.ask(ES, () -> GOOD);
         assertThat(work).isEmpty();
@@ -45,7 +45,7 @@ class UpgradeWatchTest {
     }
 
     @Test
-    void knowsSinceWhenItFails() {
+    void recordsTheTimeOfTheFirstFailure() {
         read(BAD);
         Instant first = now;
         read(BAD);
@@ -64,12 +64,12 @@ class UpgradeWatchTest {
     }
 
     @Test
-    void aForgottenClusterMakesNoNews() {
+    void forgottenClusterCausesNoNotification() {
         watch.ask(ES, () -> GOOD);
         watch.forget(ES);
         work.remove().run();
         assertThat(watch.reading(ES)).isEmpty();
-        assertThat(news).isEmpty();
+        assertThat(notifications).isEmpty();
     }
 
     private void read(Reply<UpgradeFacts> reply) {

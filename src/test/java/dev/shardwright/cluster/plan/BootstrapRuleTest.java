@@ -53,23 +53,23 @@ class BootstrapRuleTest {
     static Stream<Case> table() {
         return Stream.of(
                 new Case(
-                                "volumes of a deleted resource are still being deleted: neither adopted nor formed over",
+                                "claims of a deleted resource are terminating: no adoption and no bootstrap",
                                 new View()
-                                        .going("data-es-master-0")
+                                        .terminating("data-es-master-0")
                                         .claim("es-data-0", UUID, false)
                                         .neverStarted(),
                                 BootstrapRule.ClaimsTerminating)
                         .waiting(),
-                new Case("nothing was ever here: the masters are asked", new View(), BootstrapRule.NothingFound)
+                new Case("no earlier objects: the masters get an offer", new View(), BootstrapRule.NothingFound)
                         .forming(),
-                new Case("the offer is out", new View().offered(), BootstrapRule.OfferStands).forming(),
+                new Case("the offer exists", new View().offered(), BootstrapRule.OfferStands).forming(),
                 new Case(
-                                "the offer is out and the spec's masters changed: the frozen names stay",
+                                "the offer exists and the spec's masters changed: the offered names stay",
                                 new View().offered().wanted("es-master-0"),
                                 BootstrapRule.OfferStands)
                         .forming(),
                 new Case(
-                                "the offer is out, nothing has started, the spec's masters changed: it follows the spec",
+                                "the offer exists, nothing has started, the spec's masters changed: it follows the spec",
                                 new View()
                                         .offered()
                                         .neverStarted()
@@ -78,7 +78,7 @@ class BootstrapRuleTest {
                                 BootstrapRule.NothingFound)
                         .forming("es-master-0"),
                 new Case(
-                                "the offer's object was deleted: the same names again",
+                                "the offer's ConfigMap was deleted: the same names are offered again",
                                 new View().started().recordedNames().wanted("es-other-0"),
                                 BootstrapRule.OfferRepeated)
                         .forming(),
@@ -98,12 +98,12 @@ class BootstrapRuleTest {
                                 BootstrapRule.IdentityKnown)
                         .complete(ConditionReason.Formed, MASTERS),
                 new Case(
-                                "two of three are, and the status knows: the offer goes",
+                                "two of three claims are labelled, the status has the UUID: the offer is removed",
                                 new View().offered().recorded(UUID).masters(2, UUID),
                                 BootstrapRule.IdentityKnown)
                         .complete(ConditionReason.Formed, List.of()),
                 new Case(
-                                "all claims are labelled, the status does not know yet: the offer stays",
+                                "all claims are labelled, the status has no UUID yet: the offer stays",
                                 new View().offered().masters(3, UUID),
                                 BootstrapRule.IdentityKnown)
                         .complete(ConditionReason.Formed, MASTERS),
@@ -133,7 +133,7 @@ class BootstrapRuleTest {
                                 BootstrapRule.ClaimsOfDifferentClusters)
                         .stopped(ConditionReason.ClaimsOfDifferentClusters, State.Pending),
                 new Case(
-                                "claims of two clusters under a formed one",
+                                "claims of two clusters, and the status has a UUID",
                                 new View()
                                         .recorded(UUID)
                                         .claim("es-master-0", UUID, true)
@@ -146,12 +146,12 @@ class BootstrapRuleTest {
                                 BootstrapRule.ClaimsOfAnotherCluster)
                         .stopped(ConditionReason.ClaimsOfDifferentClusters, State.Complete),
                 new Case(
-                                "data's claims, and the masters' are gone",
+                                "data claims exist, master claims are missing",
                                 new View().claim("es-data-0", UUID, false),
                                 BootstrapRule.MastersClaimsMissing)
                         .stopped(ConditionReason.MastersClaimsMissing, State.Pending),
                 new Case(
-                                "data's claims, and the masters' are new and empty",
+                                "data claims exist, master claims are new and empty",
                                 new View().masters(0, UUID).claim("es-data-0", UUID, false),
                                 BootstrapRule.MastersClaimsMissing)
                         .stopped(ConditionReason.MastersClaimsMissing, State.Pending),
@@ -161,7 +161,7 @@ class BootstrapRuleTest {
                                 BootstrapRule.MastersVolumesUnused)
                         .stopped(ConditionReason.CannotElectMaster, State.Pending),
                 new Case(
-                                "the same, and the status knows the cluster",
+                                "the same, and the status has the UUID",
                                 new View().recorded(UUID).masters(3, UUID).wanted("es-other-0"),
                                 BootstrapRule.MastersVolumesUnused)
                         .stopped(ConditionReason.CannotElectMaster, State.Complete),
@@ -183,12 +183,12 @@ class BootstrapRuleTest {
                                 BootstrapRule.IdentityKnown)
                         .complete(ConditionReason.Adopted, List.of()),
                 new Case(
-                                "Elasticsearch answers as another cluster than the recorded one",
+                                "Elasticsearch reports another UUID than the status",
                                 new View().recorded(OTHER_UUID).reports(UUID),
                                 BootstrapRule.ClusterIdentityChanged)
                         .stopped(ConditionReason.ClusterIdentityChanged, State.Complete),
                 new Case(
-                                "Elasticsearch answers as another cluster than the volumes'",
+                                "Elasticsearch reports another UUID than the claims",
                                 new View().masters(3, OTHER_UUID).reports(UUID),
                                 BootstrapRule.ClusterIdentityChanged)
                         .stopped(ConditionReason.ClusterIdentityChanged, State.Complete),
@@ -197,66 +197,66 @@ class BootstrapRuleTest {
                 new Case("StatefulSets, and nothing else", new View().started(), BootstrapRule.UnknownVolumes)
                         .inspecting(),
                 new Case(
-                                "two of three masters have told, both empty",
-                                new View().masters(0, UUID).told(EMPTY, "es-master-0", "es-master-1"),
+                                "two of three masters have reported, both empty",
+                                new View().masters(0, UUID).prepared(EMPTY, "es-master-0", "es-master-1"),
                                 BootstrapRule.UnknownVolumes)
                         .inspecting(),
                 new Case(
-                                "all masters are empty, a data node has not told",
+                                "all masters are empty, a data node has not reported",
                                 new View()
                                         .masters(0, UUID)
                                         .claim("es-data-0", null, false)
-                                        .told(EMPTY, MASTERS.toArray(String[]::new)),
+                                        .prepared(EMPTY, MASTERS.toArray(String[]::new)),
                                 BootstrapRule.UnknownVolumes)
                         .inspecting(),
                 new Case(
-                                "all have told, all empty: the masters are asked",
-                                new View().masters(0, UUID).told(EMPTY, MASTERS.toArray(String[]::new)),
+                                "all nodes have reported empty volumes: the masters get an offer",
+                                new View().masters(0, UUID).prepared(EMPTY, MASTERS.toArray(String[]::new)),
                                 BootstrapRule.UnknownVolumes)
                         .forming(),
                 new Case(
                                 "one master holds state: waits for it",
                                 new View()
                                         .masters(0, UUID)
-                                        .told(EMPTY, "es-master-0", "es-master-1")
-                                        .told(FULL, "es-master-2"),
+                                        .prepared(EMPTY, "es-master-0", "es-master-1")
+                                        .prepared(FULL, "es-master-2"),
                                 BootstrapRule.UnknownVolumes)
                         .inspecting(),
                 new Case(
                                 "a master took an earlier offer on an empty volume: that counts as state",
                                 new View()
                                         .masters(0, UUID)
-                                        .told(EMPTY, "es-master-0", "es-master-1")
-                                        .told(new PrepareReport(true, Offer.TAKEN), "es-master-2"),
+                                        .prepared(EMPTY, "es-master-0", "es-master-1")
+                                        .prepared(new PrepareReport(true, Offer.TAKEN), "es-master-2"),
                                 BootstrapRule.UnknownVolumes)
                         .inspecting(),
                 new Case(
-                                "a master that the spec no longer asks for holds state: waits for it",
+                                "a master that is no longer in the spec holds state: waits for it",
                                 new View()
                                         .masters(0, UUID)
                                         .claim("es-older-0", null, true)
-                                        .told(EMPTY, MASTERS.toArray(String[]::new))
-                                        .told(FULL, "es-older-0"),
+                                        .prepared(EMPTY, MASTERS.toArray(String[]::new))
+                                        .prepared(FULL, "es-older-0"),
                                 BootstrapRule.UnknownVolumes)
                         .inspecting(),
                 new Case(
-                                "data holds state, all masters are empty",
+                                "a data node holds state, all masters are empty",
                                 new View()
                                         .masters(0, UUID)
                                         .claim("es-data-0", null, false)
-                                        .told(EMPTY, MASTERS.toArray(String[]::new))
-                                        .told(FULL, "es-data-0"),
+                                        .prepared(EMPTY, MASTERS.toArray(String[]::new))
+                                        .prepared(FULL, "es-data-0"),
                                 BootstrapRule.UnknownVolumes)
                         .stopped(ConditionReason.DataWithoutMasters, State.Pending));
     }
 
     @Test
-    void everyRuleStandsInTheTable() {
+    void tableCoversEveryRule() {
         assertThat(table().map(Case::rule)).contains(BootstrapRule.values());
     }
 
     @Test
-    void whatStopsNamesTheClaimsAndTheClusters() {
+    void conflictMessageNamesTheClaimsAndTheClusters() {
         BootstrapDecision decision = BootstrapRule.decide(new View()
                 .claim("es-master-0", UUID, true)
                 .claim("es-data-1", OTHER_UUID, false)
@@ -264,15 +264,15 @@ class BootstrapRuleTest {
         assertThat(decision.message()).contains(UUID + " (data-es-master-0)", OTHER_UUID + " (data-es-data-1)");
     }
 
-    /** #1486: "initialized" was read from something else than the cluster's own word. */
+    /** #1486: "initialized" was derived from another source than the answer of the cluster. */
     @ParameterizedTest
     @EnumSource(FailureKind.class)
     void failedPollOfEachKindNeverMeansFormed(FailureKind problem) {
-        neverMeansFormed(Fixtures.trouble(problem));
+        neverMeansFormed(Fixtures.failedPoll(problem));
     }
 
     @Test
-    void neverAskedNeverMeansFormed() {
+    void missingFactsNeverMeanFormed() {
         neverMeansFormed(ElasticsearchFacts.NONE);
     }
 
@@ -306,7 +306,7 @@ class BootstrapRuleTest {
         assertThat(decision.uuid()).contains(UUID);
     }
 
-    /** With the offer out it goes on; without one, nothing is offered to pods of unknown content. */
+    /** An existing offer stays. Without one, no offer is made to pods whose volumes have unknown content. */
     private static void neverMeansFormed(ElasticsearchFacts facts) {
         ElasticCluster forming = Fixtures.cluster();
         BootstrapDecision offered = decide(
@@ -333,13 +333,13 @@ class BootstrapRuleTest {
     @EnumSource(FailureKind.class)
     void failedPollNeverTurnsAFormedClusterBack(FailureKind problem) {
         ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
-        BootstrapDecision decision = decide(cluster, World.settled(cluster).facts(Fixtures.trouble(problem)));
+        BootstrapDecision decision = decide(cluster, World.settled(cluster).facts(Fixtures.failedPoll(problem)));
         assertThat(decision.state()).isEqualTo(State.Complete);
         assertThat(decision.offer()).isEmpty();
     }
 
     @Test
-    void viewTellsMastersByLabelAndBySpec() {
+    void viewIdentifiesMastersByLabelAndBySpec() {
         ElasticCluster cluster = Fixtures.cluster();
         BootstrapView view = BootstrapView.of(
                 cluster,
@@ -347,7 +347,7 @@ class BootstrapRuleTest {
                         .claim("master", 0, Optional.of(OTHER_UUID), false, "someone")
                         .claim("older", 0, Optional.empty(), true, "someone")
                         .claim("data", 0, Optional.empty())
-                        .see(),
+                        .observe(),
                 NOW);
         assertThat(view.claims())
                 .containsExactly(
@@ -358,7 +358,7 @@ class BootstrapRuleTest {
     }
 
     @Test
-    void votingOnlyNodesAreNoFirstMasters() {
+    void votingOnlyNodesAreNotInitialMasters() {
         ElasticCluster cluster = Fixtures.cluster("""
                 version: 8.19.21
                 nodePools:
@@ -380,7 +380,7 @@ class BootstrapRuleTest {
         assertThat(decide(cluster, world).reason()).isEqualTo(ConditionReason.InspectingVolumes);
     }
 
-    /** Whatever there is in the world: an identity that is known anywhere forbids a bootstrap for ever. */
+    /** If a cluster UUID is known from any source, no new bootstrap is allowed. */
     @Test
     void noOfferIsEverMadeWhereAnIdentityIsKnown() {
         Random random = new Random(20260501);
@@ -410,7 +410,7 @@ class BootstrapRuleTest {
             }
             assertThat(BootstrapRule.decide(view)).as("pure").isEqualTo(decision);
         }
-        assertThat(decided.keySet()).as("the chance reaches every rule").contains(BootstrapRule.values());
+        assertThat(decided.keySet()).as("the random views cover every rule").contains(BootstrapRule.values());
     }
 
     private static BootstrapView randomView(Random random) {
@@ -447,7 +447,7 @@ class BootstrapRuleTest {
     }
 
     private static BootstrapDecision decide(ElasticCluster cluster, World world) {
-        return BootstrapRule.decide(BootstrapView.of(cluster, world.see(), NOW));
+        return BootstrapRule.decide(BootstrapView.of(cluster, world.observe(), NOW));
     }
 
     record Case(
@@ -489,13 +489,13 @@ class BootstrapRuleTest {
         }
     }
 
-    /** A view that is changed step by step; it begins with nothing. */
+    /** Builds a BootstrapView. It is empty at first. */
     static final class View {
         private Optional<String> recordedUuid = Optional.empty();
         private List<String> recordedNames = List.of();
         private List<String> wanted = MASTERS;
         private final List<Claim> claims = new ArrayList<>();
-        private final List<String> going = new ArrayList<>();
+        private final List<String> terminating = new ArrayList<>();
         private Optional<List<String>> offered = Optional.empty();
         private boolean started;
         private Optional<Known> known = Optional.empty();
@@ -506,8 +506,8 @@ class BootstrapRuleTest {
             return this;
         }
 
-        View going(String claim) {
-            going.add(claim);
+        View terminating(String claim) {
+            terminating.add(claim);
             return this;
         }
 
@@ -554,14 +554,14 @@ class BootstrapRuleTest {
             return this;
         }
 
-        View told(PrepareReport report, String... nodes) {
+        View prepared(PrepareReport report, String... nodes) {
             Stream.of(nodes).forEach(n -> reports.put(n, report));
             return this;
         }
 
         BootstrapView build() {
             return new BootstrapView(
-                    UID, recordedUuid, recordedNames, wanted, claims, going, offered, started, known, reports);
+                    UID, recordedUuid, recordedNames, wanted, claims, terminating, offered, started, known, reports);
         }
     }
 }

@@ -8,14 +8,14 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** opensearch-k8s-operator #405, helm/charts #10804: a pod with another container, one of which cannot start. */
+/** opensearch-k8s-operator #405, helm/charts #10804: a pod has two containers, and one of them cannot start. */
 @DisplayName("F1 U4 only the container elasticsearch decides whether Elasticsearch runs")
 class BrokenHelperTest {
     private static final String MASTERS = "master 3 master";
 
     private static Scene scene() {
         return Scene.running(MASTERS, "data 3 data")
-                .says(a -> a.shards("logs/0: es-data-0 es-data-1", "logs/1: es-data-1 es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-1", "logs/1: es-data-1 es-data-2"));
     }
 
     private static Scene allBroken() {
@@ -42,22 +42,22 @@ class BrokenHelperTest {
         assertThat(scene.node("es-data-2").state()).isEqualTo(State.Unready);
         assertThat(scene.node("es-data-2").message()).contains("container help: ImagePullBackOff");
         assertThat(scene.changed().replaced()).containsExactly("es-data-2");
-        assertThat(scene.holds("es-data-1")).contains(NodeRule.MaxUnavailableReached);
+        assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.MaxUnavailableReached);
     }
 
     @Test
     void runningElasticsearchIsNotReplacedWithoutItsRulesBecauseAHelperIsBroken() {
         Scene scene = allBroken().changed();
-        assertThat(scene.says(a -> a.shards("logs/0: es-data-2")).holds("es-data-2"))
+        assertThat(scene.answers(a -> a.shards("logs/0: es-data-2")).blockedBy("es-data-2"))
                 .contains(NodeRule.OnlyCopyOfShard);
-        assertThat(scene.says(a -> a.detailsAge(null)).replaced()).isEmpty();
+        assertThat(scene.answers(a -> a.detailsAge(null)).replaced()).isEmpty();
     }
 
     @Test
     void specThatBreaksTheHelperStopsAtTheFirstNode() {
         Scene scene = scene().changed().current("es-data-2").pod("es-data-2", Pods::readyBesideBrokenHelper);
         assertThat(scene.replaced()).isEmpty();
-        assertThat(scene.holds("es-data-1")).contains(NodeRule.MaxUnavailableReached);
+        assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.MaxUnavailableReached);
     }
 
     @Test
@@ -66,22 +66,22 @@ class BrokenHelperTest {
         assertThat(scene.replaced()).containsExactly("es-data-0");
     }
 
-    /** It has a vote and shards as soon as it joins. */
+    /** The node can have a vote and shards as soon as it joins. */
     @Test
     void nodeThatIsJoiningBesideABrokenHelperIsWaitedFor() {
         Scene scene = scene().changed()
                 .pod("es-data-0", p -> p.runningSince("2026-05-01T11:59:30Z").brokenHelper())
-                .says(a -> a.without("es-data-0"));
+                .answers(a -> a.without("es-data-0"));
         assertThat(scene.node("es-data-0").state()).isEqualTo(State.Joining);
-        assertThat(scene.holds("es-data-0")).contains(NodeRule.NodeJoining);
+        assertThat(scene.blockedBy("es-data-0")).contains(NodeRule.NodeJoining);
     }
 
     @Test
-    void poolWithBrokenHelpersReplacesNoOther() {
+    void poolWithBrokenHelpersDoesNotCountAsAReplacement() {
         Scene scene = Scene.running(MASTERS, "data 2 data", "new 2 data")
                 .wants(MASTERS, "new 2 data")
                 .pod("es-new-0", Pods::readyBesideBrokenHelper)
                 .pod("es-new-1", Pods::readyBesideBrokenHelper);
-        assertThat(scene.holds("es-data-1")).contains(NodeRule.ReplacementsNotJoined);
+        assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.ReplacementsNotJoined);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Volumes grow and never shrink, and what stands on a claim stays there. */
+/** Volumes grow and never shrink. An update keeps the labels and annotations of a claim. */
 class ClaimPlannerTest {
     private static Scene scene() {
         return Scene.running("master 3 master", "data 2 data");
@@ -27,26 +27,26 @@ class ClaimPlannerTest {
         Scene scene = scene();
         if (size.equals("much")) {
             scene.grown("data", size);
-            assertThat(shaped(scene)).isEmpty();
+            assertThat(updatedClaims(scene)).isEmpty();
         } else if (grows) {
             assertThat(scene.grown("data", size)).containsExactly("es-data-0", "es-data-1");
         } else {
             scene.grown("data", size);
-            assertThat(shaped(scene)).isEmpty();
+            assertThat(updatedClaims(scene)).isEmpty();
         }
     }
 
-    /** Elasticsearch lists a node that died for a while; the next one of its name has another volume. */
+    /** Elasticsearch still lists a failed node for a while. A new node with the same name may have another volume. */
     @Test
     void newClaimDoesNotGetTheIdentityByItsNameAlone() {
         Scene scene = scene().unlabelled("es-master-1");
-        assertThat(shaped(scene)).hasSize(1);
+        assertThat(updatedClaims(scene)).hasSize(1);
         scene.world(
                 w -> w.changeClaim("es-master-1", c -> c.getMetadata().setCreationTimestamp(Fixtures.NOW.toString())));
-        assertThat(shaped(scene)).isEmpty();
+        assertThat(updatedClaims(scene)).isEmpty();
     }
 
-    private static List<PersistentVolumeClaim> shaped(Scene scene) {
+    private static List<PersistentVolumeClaim> updatedClaims(Scene scene) {
         return scene.plan().actions().stream()
                 .filter(KubernetesAction.UpdateClaim.class::isInstance)
                 .map(e -> ((KubernetesAction.UpdateClaim) e).desired())
@@ -83,15 +83,15 @@ class ClaimPlannerTest {
         assertThat(scene.grown("data", "2Gi")).containsExactly("es-data-0", "es-data-1");
     }
 
-    /** An apply takes away what it does not name. */
+    /** Server-side apply removes the operator's fields that the request omits. */
     @Test
     void growingClaimKeepsItsLabelAndItsMark() {
         Scene scene = Scene.running("master 3 master", "data 2 data")
                 .wants("master 1 master", "data 2 data")
                 .marked("es-master-2", "es-other-7");
-        scene.says(a -> a.excluded("es-master-2").excluded("es-other-7").detailsAge(null));
+        scene.answers(a -> a.excluded("es-master-2").excluded("es-other-7").detailsAge(null));
         scene.grown("master", "2Gi");
-        assertThat(shaped(scene)).hasSize(3).allSatisfy(c -> {
+        assertThat(updatedClaims(scene)).hasSize(3).allSatisfy(c -> {
             assertThat(c.getMetadata().getLabels())
                     .isEqualTo(Map.of(Labels.CLUSTER_UUID, Labels.uuidAsLabel(Fixtures.UUID)));
             assertThat(c.getMetadata().getUid()).startsWith("uid-");
@@ -100,9 +100,9 @@ class ClaimPlannerTest {
     }
 
     @Test
-    void markIsWrittenWithTheSizeThatIsThere() {
+    void markIsWrittenWithTheCurrentSize() {
         Scene scene = Scene.running("master 3 master", "data 2 data").wants("master 1 master", "data 2 data");
-        assertThat(shaped(scene)).singleElement().satisfies(c -> {
+        assertThat(updatedClaims(scene)).singleElement().satisfies(c -> {
             assertThat(c.getMetadata().getName()).isEqualTo("data-es-master-2");
             assertThat(c.getSpec().getResources().getRequests().get("storage")).hasToString("1Gi");
         });
@@ -111,11 +111,12 @@ class ClaimPlannerTest {
     @Test
     void claimsAreNotRelabelledWithoutProof() {
         for (ElasticsearchFacts facts :
-                Stream.of(FailureKind.values()).map(Fixtures::trouble).toList()) {
-            assertThat(shaped(scene().unlabelled("es-data-1").facts(facts))).isEmpty();
+                Stream.of(FailureKind.values()).map(Fixtures::failedPoll).toList()) {
+            assertThat(updatedClaims(scene().unlabelled("es-data-1").facts(facts)))
+                    .isEmpty();
         }
-        assertThat(shaped(scene().unlabelled("es-data-1"))).hasSize(1);
-        assertThat(shaped(scene().unlabelled("es-data-1").says(a -> a.without("es-data-1"))))
+        assertThat(updatedClaims(scene().unlabelled("es-data-1"))).hasSize(1);
+        assertThat(updatedClaims(scene().unlabelled("es-data-1").answers(a -> a.without("es-data-1"))))
                 .isEmpty();
     }
 

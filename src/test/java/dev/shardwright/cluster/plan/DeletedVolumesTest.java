@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody deletes volume claims of running nodes: Kubernetes deletes the volumes when the pods stop. */
+/** A user deletes the volume claims of running nodes. Kubernetes deletes the volumes when the pods stop. */
 class DeletedVolumesTest {
     private static final String COPIES = "logs/0: es-data-0 es-data-1 es-data-2";
 
@@ -22,7 +22,7 @@ class DeletedVolumesTest {
     }
 
     private static Scene cluster(String shards) {
-        return Scene.running("master 3 master", "data 3 data").says(a -> a.shards(shards));
+        return Scene.running("master 3 master", "data 3 data").answers(a -> a.shards(shards));
     }
 
     @Test
@@ -30,19 +30,19 @@ class DeletedVolumesTest {
         Scene scene = deleted(cluster(COPIES), "es-data-0", "es-data-1", "es-data-2", "es-master-0");
         assertThat(scene.replaced()).containsExactly("es-data-2");
         assertThat(scene.node("es-data-2").message()).startsWith("VolumeDeleted: is restarted with a new volume");
-        assertThat(scene.holds("es-data-1")).contains(NodeRule.MaxUnavailableReached);
-        assertThat(scene.holds("es-master-0")).contains(NodeRule.OtherNodesOutdated);
+        assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.MaxUnavailableReached);
+        assertThat(scene.blockedBy("es-master-0")).contains(NodeRule.OtherNodesOutdated);
     }
 
-    /** The replaced node has a new claim without a label, and is no member yet. */
+    /** The replaced node has a new claim without a label, and is not a member yet. */
     @Test
     void theNextOneWaitsUntilTheNewNodeHasJoined() {
         Scene scene = deleted(
                         cluster("logs/0: es-data-0 es-data-1").wantsWith("update: {maxUnavailable: 3}"), "es-data-1")
                 .unlabelled("es-data-2")
                 .pod("es-data-2", p -> p.runningSince("2026-05-01T11:59:30Z"))
-                .says(a -> a.without("es-data-2"));
-        assertThat(scene.holds("es-data-1")).contains(NodeRule.MaxUnavailableReached);
+                .answers(a -> a.without("es-data-2"));
+        assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.MaxUnavailableReached);
         assertThat(scene.node("es-data-1").message())
                 .endsWith("es-data-2 to be ready: one node at a time gets a new volume");
     }
@@ -54,9 +54,9 @@ class DeletedVolumesTest {
                 "update: {ignoreRules: [OnlyCopyOfShard, ClusterNotHealthy]}",
                 "update: {restartTrigger: now}"
             })
-    void theOnlyCopyIsNeverGivenUp(String more) {
+    void onlyShardCopyIsNeverDeleted(String more) {
         Scene scene = deleted(cluster("logs/0: es-data-2").wantsWith(more), "es-data-2");
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DataWouldBeLost);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DataWouldBeLost);
         assertThat(scene.node("es-data-2").message())
                 .startsWith("VolumeDeleted: its volume claim was deleted")
                 .contains("logs[0]: add a replica")
@@ -66,23 +66,23 @@ class DeletedVolumesTest {
     /** A restart of the only node is allowed otherwise. */
     @Test
     void theOnlyNodeKeepsItsVolume() {
-        Scene one = Scene.running("all 1 master,data").says(a -> a.shards("logs/0: es-all-0"));
-        assertThat(deleted(one, "es-all-0").holds("es-all-0")).contains(NodeRule.DataWouldBeLost);
-        Scene empty = Scene.running("all 1 master,data").says(a -> a.shards());
+        Scene one = Scene.running("all 1 master,data").answers(a -> a.shards("logs/0: es-all-0"));
+        assertThat(deleted(one, "es-all-0").blockedBy("es-all-0")).contains(NodeRule.DataWouldBeLost);
+        Scene empty = Scene.running("all 1 master,data").answers(a -> a.shards());
         assertThat(deleted(empty, "es-all-0").node("es-all-0").message()).contains("use three master nodes");
     }
 
-    /** Its pod can be replaced at any health otherwise. The missing shard may be on its volume. */
+    /** Normally, such a pod is replaced at any health. But the missing shard may be on its volume. */
     @Test
     void aNodeThatCannotStartKeepsItsVolumeWhileAShardIsMissing() {
         Scene scene = deleted(
                         cluster("logs/0: -")
-                                .says(a -> a.health(ClusterHealth.Status.RED))
+                                .answers(a -> a.health(ClusterHealth.Status.RED))
                                 .changed(),
                         "es-data-2")
                 .pod("es-data-2", p -> p.unschedulable("no room"))
-                .says(a -> a.without("es-data-2"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DataWouldBeLost);
+                .answers(a -> a.without("es-data-2"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DataWouldBeLost);
         assertThat(scene.failing(FailureKind.TIMED_OUT).replaced()).doesNotContain("es-data-2");
     }
 
@@ -103,9 +103,9 @@ class DeletedVolumesTest {
                 .contains(false);
     }
 
-    /** A claim that held nothing yet, and one whose pod stops already. */
+    /** A claim that has no data yet, and a claim whose pod is already terminating. */
     @Test
-    void nothingIsDoneForOthers() {
+    void unusedClaimOrTerminatingPodNeedsNoAction() {
         Scene fresh = deleted(cluster(COPIES).unlabelled("es-data-2"), "es-data-2");
         assertThat(fresh.plan().isSettled()).isTrue();
         Scene leaving = deleted(cluster(COPIES), "es-data-2")

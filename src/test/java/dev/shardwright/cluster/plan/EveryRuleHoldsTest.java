@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** No rule is idle: for each there is a scene that it alone decides. */
+/** Every rule is needed: for each rule, there is a scene in which it blocks a node. */
 class EveryRuleHoldsTest {
     private static final String MASTERS = "master 3 master";
 
-    /** A scene, and the node that the rule holds in it and nothing else does. */
+    /** A scene, and the node that the rule blocks in it. */
     private record Case(Scene scene, String node) {}
 
     private static final Map<NodeRule, Case> CASES = cases();
@@ -33,7 +33,7 @@ class EveryRuleHoldsTest {
                                 .wants(MASTERS, "new 3 data")
                                 .wantsWith("update: {maxSurge: 0}"),
                         "es-new-0"));
-        // Of a cluster that forms nothing is known: the rule after this one holds as well.
+        // There are no facts about a forming cluster, so the next rule also blocks the node.
         cases.put(NodeRule.ClusterNotFormed, new Case(restart().forming(), "es-data-2"));
         cases.put(
                 NodeRule.ClusterStateUnknown,
@@ -41,14 +41,14 @@ class EveryRuleHoldsTest {
                         Scene.running("all 1 master,data", "old 1 ingest")
                                 .wants("all 1 master,data")
                                 .away("es-old-0")
-                                .says(a -> a.detailsAge(null)),
+                                .answers(a -> a.detailsAge(null)),
                         "es-old-0"));
         cases.put(
                 NodeRule.NodeJoining,
                 new Case(
                         restart()
                                 .pod("es-data-2", p -> p.runningSince("2026-05-01T11:59:00Z"))
-                                .says(a -> a.without("es-data-2")),
+                                .answers(a -> a.without("es-data-2")),
                         "es-data-2"));
         cases.put(
                 NodeRule.LastMaster,
@@ -57,13 +57,13 @@ class EveryRuleHoldsTest {
                                 .wants("new 1 master", "data 2 data")
                                 .marked("es-old-0", "")
                                 .unlabelled("es-new-0")
-                                .says(a -> a.excluded("es-old-0")
+                                .answers(a -> a.excluded("es-old-0")
                                         .without("es-new-0")
                                         .voters("es-elsewhere-0")),
                         "es-old-0"));
         cases.put(
                 NodeRule.PrimaryShardMissing,
-                new Case(removal().away("es-data-2").says(a -> a.shards("logs/0: -")), "es-data-2"));
+                new Case(removal().away("es-data-2").answers(a -> a.shards("logs/0: -")), "es-data-2"));
         cases.put(
                 NodeRule.ReplacementsNotJoined,
                 new Case(
@@ -76,25 +76,25 @@ class EveryRuleHoldsTest {
                 new Case(
                         Scene.running(MASTERS, "data 3 data")
                                 .wants(MASTERS, "data 2 data")
-                                .says(a -> a.shards("logs/0: es-data-2").setting("enable", "none")),
+                                .answers(a -> a.shards("logs/0: es-data-2").setting("enable", "none")),
                         "es-data-2"));
         cases.put(
                 NodeRule.DrainInProgress,
-                new Case(removal().says(a -> a.shards("logs/0: es-data-2 es-data-0")), "es-data-2"));
+                new Case(removal().answers(a -> a.shards("logs/0: es-data-2 es-data-0")), "es-data-2"));
         cases.put(
                 NodeRule.HigherOrdinalNotDraining,
                 new Case(
                         Scene.running(MASTERS, "data 4 data")
                                 .wants(MASTERS, "data 2 data")
                                 .pod("es-data-3", p -> p.runningSince("2026-05-01T11:59:00Z"))
-                                .says(a -> a.without("es-data-3").draining("es-data-2")),
+                                .answers(a -> a.without("es-data-3").draining("es-data-2")),
                         "es-data-2"));
         cases.put(
                 NodeRule.HigherOrdinalNotRemoved,
                 new Case(
                         Scene.running(MASTERS, "data 4 data")
                                 .wants(MASTERS, "data 2 data")
-                                .says(a ->
+                                .answers(a ->
                                         a.shards("logs/0: es-data-3 es-data-0").draining("es-data-2", "es-data-3")),
                         "es-data-2"));
         cases.put(
@@ -104,14 +104,14 @@ class EveryRuleHoldsTest {
                         "es-old-0"));
         cases.put(
                 NodeRule.StillInVotingConfiguration,
-                new Case(masterRemoval().says(a -> a.voters("es-old-0", "es-master-0")), "es-old-0"));
+                new Case(masterRemoval().answers(a -> a.voters("es-old-0", "es-master-0")), "es-old-0"));
         cases.put(
                 NodeRule.OtherNodesOutdated,
                 new Case(restart().wantsWith("update: {maxUnavailable: 4}"), "es-master-2"));
         cases.put(NodeRule.StatefulSetOutdated, new Case(restart().behind("data"), "es-data-2"));
         cases.put(
                 NodeRule.ClusterNotHealthy,
-                new Case(restart().says(a -> a.health(ClusterHealth.Status.RED)), "es-data-2"));
+                new Case(restart().answers(a -> a.health(ClusterHealth.Status.RED)), "es-data-2"));
         cases.put(NodeRule.MaxUnavailableReached, new Case(restart(), "es-data-1"));
         cases.put(
                 NodeRule.NodeDownInOtherZone,
@@ -132,14 +132,15 @@ class EveryRuleHoldsTest {
                         "es-data-0"));
         cases.put(
                 NodeRule.ShardsRecovering,
-                new Case(restart().says(a -> a.shards("logs/0: es-data-2>es-data-0 es-data-1")), "es-data-2"));
-        cases.put(NodeRule.OnlyCopyOfShard, new Case(restart().says(a -> a.shards("logs/0: es-data-2")), "es-data-2"));
+                new Case(restart().answers(a -> a.shards("logs/0: es-data-2>es-data-0 es-data-1")), "es-data-2"));
+        cases.put(
+                NodeRule.OnlyCopyOfShard, new Case(restart().answers(a -> a.shards("logs/0: es-data-2")), "es-data-2"));
         cases.put(
                 NodeRule.SharesShardWithDownNode,
                 new Case(
                         restart()
                                 .wantsWith("update: {maxUnavailable: 2}")
-                                .says(a -> a.shards("logs/0: es-data-2 es-data-1 es-data-0")),
+                                .answers(a -> a.shards("logs/0: es-data-2 es-data-1 es-data-0")),
                         "es-data-1"));
         cases.put(
                 NodeRule.WouldLoseQuorum,
@@ -148,7 +149,7 @@ class EveryRuleHoldsTest {
                 NodeRule.DataWouldBeLost,
                 new Case(
                         Scene.running(MASTERS, "data 3 data")
-                                .says(a -> a.shards("logs/0: es-data-2"))
+                                .answers(a -> a.shards("logs/0: es-data-2"))
                                 .world(w -> w.deleteClaim("es-data-2")),
                         "es-data-2"));
         cases.put(
@@ -159,9 +160,9 @@ class EveryRuleHoldsTest {
                                 .changed()
                                 .current("es-data-0", "es-data-1")
                                 .marked("es-old-0", "")
-                                .says(a -> a.excluded("es-old-0")),
+                                .answers(a -> a.excluded("es-old-0")),
                         "es-master-2"));
-        cases.put(NodeRule.RestartNotRegistered, new Case(restart().says(Answer::shutdowns), "es-data-2"));
+        cases.put(NodeRule.RestartNotRegistered, new Case(restart().answers(Answer::shutdowns), "es-data-2"));
         return cases;
     }
 
@@ -176,15 +177,15 @@ class EveryRuleHoldsTest {
     private static Scene removal() {
         return Scene.running(MASTERS, "data 3 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.draining("es-data-2"));
+                .answers(a -> a.draining("es-data-2"));
     }
 
-    /** es-old-0 has no vote any more. */
+    /** es-old-0 is no longer in the voting configuration. */
     private static Scene masterRemoval() {
         return Scene.running(MASTERS, "old 1 master", "other 1 master", "data 2 data")
                 .wants(MASTERS, "other 1 master", "data 2 data")
                 .marked("es-old-0", "")
-                .says(a -> a.excluded("es-old-0").voters("es-master-0", "es-master-1", "es-master-2"));
+                .answers(a -> a.excluded("es-old-0").voters("es-master-0", "es-master-1", "es-master-2"));
     }
 
     @Test
@@ -194,9 +195,9 @@ class EveryRuleHoldsTest {
 
     @ParameterizedTest
     @EnumSource(NodeRule.class)
-    void ruleHoldsTheNode(NodeRule rule) {
+    void ruleBlocksTheNode(NodeRule rule) {
         Case theCase = CASES.get(rule);
-        assertThat(theCase.scene().holds(theCase.node())).contains(rule);
+        assertThat(theCase.scene().blockedBy(theCase.node())).contains(rule);
         assertThat(theCase.scene().node(theCase.node()).message()).isNotBlank();
         assertThat(theCase.scene().replaced()).doesNotContain(theCase.node());
     }
@@ -206,14 +207,14 @@ class EveryRuleHoldsTest {
             value = NodeRule.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"ClusterNotFormed", "ClusterStateUnknown"})
-    void withoutTheRuleNothingHoldsTheNode(NodeRule rule) {
+    void withoutTheRuleTheNodeIsNotBlocked(NodeRule rule) {
         Case theCase = CASES.get(rule);
-        assertThat(holder(theCase.scene().planWithout(rule), theCase.node()))
-                .as("what else holds it")
-                .isIn(Optional.empty(), afterwards(rule));
+        assertThat(blockingRule(theCase.scene().planWithout(rule), theCase.node()))
+                .as("another rule that blocks the node")
+                .isIn(Optional.empty(), nextRule(rule));
     }
 
-    private static Optional<NodeRule> holder(Plan plan, String node) {
+    private static Optional<NodeRule> blockingRule(Plan plan, String node) {
         return plan.nodes().stream()
                 .filter(n -> n.node().equals(node))
                 .findFirst()
@@ -221,8 +222,8 @@ class EveryRuleHoldsTest {
                 .blockedBy();
     }
 
-    /** Steps that are prepared one after the other: without the first, the next one waits for its own. */
-    private static Optional<NodeRule> afterwards(NodeRule rule) {
+    /** For steps that follow each other: the rule that blocks the node when the given rule is disabled. */
+    private static Optional<NodeRule> nextRule(NodeRule rule) {
         return switch (rule) {
             case ReplacementsNotJoined, NoRoomForShards -> Optional.of(NodeRule.DrainInProgress);
             case HigherOrdinalNotDraining -> Optional.of(NodeRule.HigherOrdinalNotRemoved);

@@ -24,38 +24,38 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every change waits for. */
+/** The rules that apply to every change. */
 class GeneralRulesTest {
     private static final String MASTERS = "master 3 master";
 
-    /** es-data-2 has given its shards away and may go. */
+    /** es-data-2 is drained and can be removed. */
     private static Scene removal() {
         return Scene.running(MASTERS, "data 3 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-data-0 es-data-1").draining("es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-1").draining("es-data-2"));
     }
 
-    /** es-data-1 may be made anew. */
+    /** es-data-1 can be restarted. */
     private static Scene restart() {
-        return Scene.running(MASTERS, "data 2 data").changed().says(a -> a.shards("logs/0: es-data-0 es-data-1"));
+        return Scene.running(MASTERS, "data 2 data").changed().answers(a -> a.shards("logs/0: es-data-0 es-data-1"));
     }
 
-    /** es-data-2 may be made. */
+    /** es-data-2 can be created. */
     private static Scene creation() {
         return Scene.running(MASTERS, "data 2 data").wants(MASTERS, "data 3 data");
     }
 
     @Test
-    void withGoodFactsEachOfThemPasses() {
-        assertThat(removal().free(Intent.Remove)).containsExactly("es-data-2");
-        assertThat(restart().free(Intent.Restart)).containsExactly("es-data-1");
-        assertThat(creation().free(Intent.Create)).containsExactly("es-data-2");
+    void withFreshFactsEveryChangeIsAllowed() {
+        assertThat(removal().unblocked(Intent.Remove)).containsExactly("es-data-2");
+        assertThat(restart().unblocked(Intent.Restart)).containsExactly("es-data-1");
+        assertThat(creation().unblocked(Intent.Create)).containsExactly("es-data-2");
     }
 
-    /** Nothing was done, and the plan did not say what held the node back. */
+    /** Regression test: the plan did not report what blocked the node. */
     @Test
-    void problemThatWasFoundElsewhereHoldsNodesBackAndIsNamed() {
-        Plan plan = restart().planKnowing("there is no Secret mine");
+    void problemFromOutsideThePlannerBlocksNodesAndIsReported() {
+        Plan plan = restart().planWithProblem("there is no Secret mine");
         assertThat(plan.nodes())
                 .filteredOn(n -> n.intent() == Intent.Restart)
                 .isNotEmpty()
@@ -72,8 +72,8 @@ class GeneralRulesTest {
                 unknown("no shards and settings", a -> a.detailsAge(null)),
                 unknown("old shards and settings", a -> a.detailsAge(Duration.ofSeconds(21))),
                 unknown("another cluster", a -> a.uuid(Fixtures.OTHER_UUID)),
-                unknown("no identity", a -> a.uuid(null)),
-                unknown("identity not final", a -> a.uncommitted()),
+                unknown("no UUID", a -> a.uuid(null)),
+                unknown("UUID not committed", a -> a.uncommitted()),
                 unknown("no elected master", a -> a.master(null)));
     }
 
@@ -85,14 +85,14 @@ class GeneralRulesTest {
     @MethodSource("unknowns")
     void nothingRunningIsTouchedOn(String name, Consumer<Answer> change) {
         for (Supplier<Scene> scene : List.<Supplier<Scene>>of(GeneralRulesTest::removal, GeneralRulesTest::restart)) {
-            assertUntouched(scene.get().says(change));
+            assertUntouched(scene.get().answers(change));
         }
     }
 
     @Test
     void factsOfExactlyTwentySecondsAreFresh() {
         Duration limit = Duration.ofSeconds(20);
-        assertThat(removal().says(a -> a.age(limit).detailsAge(limit)).free(Intent.Remove))
+        assertThat(removal().answers(a -> a.age(limit).detailsAge(limit)).unblocked(Intent.Remove))
                 .containsExactly("es-data-2");
     }
 
@@ -111,7 +111,7 @@ class GeneralRulesTest {
     }
 
     @Test
-    void neverAskedIsUnknown() {
+    void missingFactsBlockChanges() {
         assertUntouched(removal().facts(ElasticsearchFacts.NONE));
         assertUntouched(restart().facts(ElasticsearchFacts.NONE));
     }
@@ -129,11 +129,11 @@ class GeneralRulesTest {
     }
 
     @Test
-    void pauseHoldsEveryChange() {
+    void pauseBlocksEveryChange() {
         String paused = "paused: true";
-        assertThat(removal().wantsWith(paused).holds("es-data-2")).contains(NodeRule.Paused);
-        assertThat(restart().wantsWith(paused).holds("es-data-1")).contains(NodeRule.Paused);
-        assertThat(creation().wantsWith(paused).holds("es-data-2")).contains(NodeRule.Paused);
+        assertThat(removal().wantsWith(paused).blockedBy("es-data-2")).contains(NodeRule.Paused);
+        assertThat(restart().wantsWith(paused).blockedBy("es-data-1")).contains(NodeRule.Paused);
+        assertThat(creation().wantsWith(paused).blockedBy("es-data-2")).contains(NodeRule.Paused);
         Plan plan = removal().wantsWith(paused).plan();
         assertThat(plan.elasticsearchSteps()).isEmpty();
         assertThat(plan.actions()).isEmpty();
@@ -142,11 +142,11 @@ class GeneralRulesTest {
     }
 
     @Test
-    void problemHoldsEveryChange() {
+    void problemBlocksEveryChange() {
         String wrong = "auth: {roles: [{secretName: missing}]}";
-        assertThat(removal().wantsWith(wrong).holds("es-data-2")).contains(NodeRule.Stalled);
-        assertThat(restart().wantsWith(wrong).holds("es-data-1")).contains(NodeRule.Stalled);
-        assertThat(creation().wantsWith(wrong).holds("es-data-2")).contains(NodeRule.Stalled);
+        assertThat(removal().wantsWith(wrong).blockedBy("es-data-2")).contains(NodeRule.Stalled);
+        assertThat(restart().wantsWith(wrong).blockedBy("es-data-1")).contains(NodeRule.Stalled);
+        assertThat(creation().wantsWith(wrong).blockedBy("es-data-2")).contains(NodeRule.Stalled);
         assertThat(creation().wantsWith(wrong).node("es-data-2").message()).contains("missing");
         assertThat(removal().wantsWith(wrong).steps()).isEmpty();
         assertThat(removal().wantsWith(wrong).sizes()).containsEntry("data", 3);
@@ -154,8 +154,8 @@ class GeneralRulesTest {
 
     @Test
     void anotherIdentityStopsEverything() {
-        Scene scene = removal().says(a -> a.uuid(Fixtures.OTHER_UUID));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.Stalled);
+        Scene scene = removal().answers(a -> a.uuid(Fixtures.OTHER_UUID));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.Stalled);
         assertThat(scene.plan().problems())
                 .extracting(Problem::reason)
                 .containsExactly(ConditionReason.ClusterIdentityChanged);
@@ -164,17 +164,17 @@ class GeneralRulesTest {
     @Test
     void runningNodeOfAFormingClusterStays() {
         Scene scene = removal().forming();
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.ClusterNotFormed);
-        assertThat(restart().forming().holds("es-data-1")).contains(NodeRule.ClusterNotFormed);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.ClusterNotFormed);
+        assertThat(restart().forming().blockedBy("es-data-1")).contains(NodeRule.ClusterNotFormed);
     }
 
     @Test
-    void nodeThatNeverRanGoesWithoutElasticsearch() {
+    void nodeThatNeverRanIsRemovedWithoutFacts() {
         Scene scene = removal()
                 .facts(ElasticsearchFacts.NONE)
                 .unlabelled("es-data-2")
                 .pod("es-data-2", p -> p.unschedulable("no host fits"));
-        assertThat(scene.holds("es-data-2")).isEmpty();
+        assertThat(scene.blockedBy("es-data-2")).isEmpty();
         assertThat(scene.sizes()).containsEntry("data", 2);
     }
 
@@ -184,7 +184,7 @@ class GeneralRulesTest {
                 scene("Elasticsearch ran in it", s -> s.unlabelled("es-data-2").pod("es-data-2", Pods::running)),
                 scene("it crashed", s -> s.unlabelled("es-data-2")
                         .pod("es-data-2", p -> p.waiting("CrashLoopBackOff", "x", 3, "y"))),
-                scene("its pod is away and its volume was in use", s -> s.unlabelled("es-data-2")
+                scene("its pod is missing and its volume was in use", s -> s.unlabelled("es-data-2")
                         .podless("es-data-2")));
     }
 
@@ -197,13 +197,13 @@ class GeneralRulesTest {
     void withoutElasticsearchANodeStaysWhen(String name, Consumer<Scene> change) {
         Scene scene = removal().facts(ElasticsearchFacts.NONE);
         change.accept(scene);
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.ClusterStateUnknown);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.ClusterStateUnknown);
         assertThat(scene.sizes()).containsEntry("data", 3);
     }
 
     private static final String A_MINUTE_AGO = "2026-05-01T11:59:00Z";
 
-    static Stream<Arguments> onItsWay() {
+    static Stream<Arguments> joining() {
         return Stream.of(
                 scene("it was started a minute ago", s -> s.pod("es-data-2", p -> p.runningSince(A_MINUTE_AGO))),
                 scene(
@@ -212,82 +212,82 @@ class GeneralRulesTest {
                 scene("it is ready, and not listed yet", s -> s.pod("es-data-2", p -> p.readySince(A_MINUTE_AGO))));
     }
 
-    /** Its vote and its shards come with it: what Elasticsearch says without it leaves them out. */
+    /** A joining node brings its vote and its shards. Facts from before it joined do not include them. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("onItsWay")
-    void nodeArrivesBeforeItIsTouched(String name, Consumer<Scene> change) {
+    @MethodSource("joining")
+    void joiningNodeIsNotRemovedOrRestarted(String name, Consumer<Scene> change) {
         Scene removed = removal();
         Scene restarted = Scene.running(MASTERS, "data 3 data").changed();
         for (Scene scene : List.of(removed, restarted)) {
-            change.accept(scene.says(a -> a.without("es-data-2")));
-            assertThat(scene.holds("es-data-2")).contains(NodeRule.NodeJoining);
+            change.accept(scene.answers(a -> a.without("es-data-2")));
+            assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.NodeJoining);
             assertThat(scene.replaced()).doesNotContain("es-data-2");
             assertThat(scene.sizes()).containsEntry("data", 3);
         }
     }
 
-    /** Nothing has run in its pod yet, and its volume has been a member's. */
+    /** Nothing has run in the pod yet, but a member of the cluster has used its volume. */
     @Test
-    void nodeWhoseContainersAreBeingMadeArrivesBeforeItLeaves() {
+    void nodeInContainerCreatingMustJoinBeforeItsRemoval() {
         Scene scene = removal()
                 .pod("es-data-2", p -> p.createdAt(A_MINUTE_AGO).waiting("ContainerCreating", null, 0, null))
-                .says(a -> a.without("es-data-2"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.NodeJoining);
+                .answers(a -> a.without("es-data-2"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.NodeJoining);
         assertThat(scene.sizes()).containsEntry("data", 3);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void nodeThatDoesNotArriveIsWaitedForTwoMinutes(boolean ready) {
+    void waitForAJoiningNodeEndsAfterTwoMinutes(boolean ready) {
         for (String since : List.of("2026-05-01T11:57:59Z", "2026-05-01T10:00:00Z")) {
             UnaryOperator<Pods> late = p -> ready ? p.readySince(since) : p.runningSince(since);
             assertThat(removal()
                             .pod("es-data-2", late)
-                            .says(a -> a.without("es-data-2"))
-                            .holds("es-data-2"))
+                            .answers(a -> a.without("es-data-2"))
+                            .blockedBy("es-data-2"))
                     .isEmpty();
             assertThat(restart()
                             .pod("es-data-1", late)
-                            .says(a -> a.without("es-data-1").shards("logs/0: es-data-0"))
+                            .answers(a -> a.without("es-data-1").shards("logs/0: es-data-0"))
                             .replaced())
                     .contains("es-data-1");
         }
     }
 
     @Test
-    void nodeThatIsListedHasArrivedHoweverYoungItIs() {
-        assertThat(removal().pod("es-data-2", p -> p.readySince(A_MINUTE_AGO)).holds("es-data-2"))
+    void listedNodeHasJoinedRegardlessOfItsAge() {
+        assertThat(removal().pod("es-data-2", p -> p.readySince(A_MINUTE_AGO)).blockedBy("es-data-2"))
                 .isEmpty();
         assertThat(restart().pod("es-data-1", p -> p.readySince(A_MINUTE_AGO)).replaced())
                 .containsExactly("es-data-1");
     }
 
     @Test
-    void nodeThatIsListedInThePodBeforeHasNotArrived() {
+    void nodeListedWithThePreviousPodHasNotJoined() {
         Scene scene = removal()
                 .pod("es-data-2", p -> p.readySince(A_MINUTE_AGO))
-                .says(a -> a.inPod("es-data-2", "uid-of-the-pod-before"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.NodeJoining);
-        scene.says(a -> a.inPod("es-data-2", "uid-es-data-2"));
-        assertThat(scene.holds("es-data-2")).isEmpty();
+                .answers(a -> a.inPod("es-data-2", "uid-of-the-pod-before"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.NodeJoining);
+        scene.answers(a -> a.inPod("es-data-2", "uid-es-data-2"));
+        assertThat(scene.blockedBy("es-data-2")).isEmpty();
     }
 
-    /** Two of three first masters find no host: without them there is no majority to form the cluster. */
+    /** Two of three initial masters are unschedulable. Without them, there is no majority to form the cluster. */
     @Test
-    void firstMasterIsNotTakenFromTheFormationThatCountsOnIt() {
+    void initialMasterIsNotRemovedWhileForming() {
         Scene scene = Scene.running(MASTERS, "data 2 data")
                 .wants("master 1 master", "data 2 data")
                 .forming()
                 .pod("es-master-1", p -> p.unschedulable("no host fits"))
                 .pod("es-master-2", p -> p.unschedulable("no host fits"));
-        assertThat(scene.holds("es-master-2")).contains(NodeRule.ClusterNotFormed);
+        assertThat(scene.blockedBy("es-master-2")).contains(NodeRule.ClusterNotFormed);
         assertThat(scene.node("es-master-2").message()).contains("the first master nodes elect a master");
         assertThat(scene.sizes()).containsEntry("master", 3);
     }
 
-    /** A spec that breaks the first masters can be mended before they have formed the cluster. */
+    /** A spec that breaks the initial masters can be corrected before the cluster has formed. */
     @Test
-    void brokenFirstMasterIsMadeAnewWhileForming() {
+    void brokenInitialMasterIsReplacedWhileForming() {
         Scene scene = Scene.running(MASTERS, "data 2 data")
                 .changed()
                 .forming()

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Green, or a yellow that no waiting mends. */
+/** A restart needs green health, or yellow health that cannot turn green by waiting. */
 class HealthRuleTest {
     private static final String MASTERS = "master 3 master";
 
@@ -20,15 +20,15 @@ class HealthRuleTest {
         return Scene.running(MASTERS, "data 3 data").changed();
     }
 
-    /** es-data-1 runs the new version, es-data-0 is to. */
+    /** es-data-1 runs the new version, and es-data-0 still runs the old one. */
     private static Scene halfUpgraded() {
         return Scene.running(MASTERS, "data 2 data")
                 .version("8.19.4", "8.19.21")
                 .current("es-data-1")
-                .says(a -> a.version("es-data-1", "8.19.21").health(Status.YELLOW));
+                .answers(a -> a.version("es-data-1", "8.19.21").health(Status.YELLOW));
     }
 
-    static Stream<Arguments> well() {
+    static Stream<Arguments> healthy() {
         return Stream.of(
                 health("all copies are started", threeDataNodes(), a -> a.shards("logs/0: es-data-0 es-data-1")),
                 health("there are no indices", threeDataNodes(), a -> a.shards()),
@@ -50,22 +50,22 @@ class HealthRuleTest {
 
     @Test
     void nodeOfTheIndexsTierCouldTakeItsReplica() {
-        Scene scene = coldAndHot().says(a -> a.shards("logs/0: es-hot-0 -")
+        Scene scene = coldAndHot().answers(a -> a.shards("logs/0: es-hot-0 -")
                 .indexSetting("logs", "include._tier_preference", "data_cold,data_hot"));
-        assertThat(scene.holds("es-cold-1")).contains(NodeRule.ClusterNotHealthy);
+        assertThat(scene.blockedBy("es-cold-1")).contains(NodeRule.ClusterNotHealthy);
     }
 
     private static Arguments health(String name, Scene scene, Consumer<Answer> answer) {
-        return Arguments.of(name, scene.says(answer));
+        return Arguments.of(name, scene.answers(answer));
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("well")
+    @MethodSource("healthy")
     void restartIsAllowedWhen(String name, Scene scene) {
         assertThat(scene.replaced()).hasSize(1);
     }
 
-    static Stream<Arguments> unwell() {
+    static Stream<Arguments> unhealthy() {
         return Stream.of(
                 health("a primary is unassigned", threeDataNodes(), a -> a.shards("logs/0: - -")),
                 health("a primary recovers", threeDataNodes(), a -> a.shards("logs/0: ~es-data-0")),
@@ -90,14 +90,15 @@ class HealthRuleTest {
                         a -> a.version("es-data-1", "8.19.21")
                                 .version("es-data-2", "8.19.21")
                                 .shards("logs/0: es-data-1 -")),
-                health("the free node does not say its version", halfUpgraded(), a -> a.version("es-data-0", null)
+                health("the version of the node without a copy is unknown", halfUpgraded(), a -> a.version(
+                                "es-data-0", null)
                         .shards("logs/0: es-data-1 -")),
-                health("the primary's node does not say its version", halfUpgraded(), a -> a.version("es-data-1", null)
+                health("the version of the primary's node is unknown", halfUpgraded(), a -> a.version("es-data-1", null)
                         .shards("logs/0: es-data-1 -")));
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("unwell")
+    @MethodSource("unhealthy")
     void restartWaitsWhen(String name, Scene scene) {
         assertThat(scene.replaced()).isEmpty();
         assertThat(scene.plan().nodes())
@@ -106,10 +107,10 @@ class HealthRuleTest {
                 .allSatisfy(n -> assertThat(n.blockedBy()).contains(NodeRule.ClusterNotHealthy));
     }
 
-    /** Issue: upgrade blocked by a red index says which rule and which index; an explicit override proceeds. */
+    /** If a red index blocks an upgrade, the message names the rule and the index. The user can ignore the rule. */
     @Test
     void redIndexIsNamedAndMayBeIgnored() {
-        Scene red = threeDataNodes().says(a -> a.shards("broken/3: -", "logs/0: es-data-0 es-data-1"));
+        Scene red = threeDataNodes().answers(a -> a.shards("broken/3: -", "logs/0: es-data-0 es-data-1"));
         assertThat(red.node("es-data-2").message())
                 .contains("broken[3]")
                 .contains("red")
@@ -118,18 +119,18 @@ class HealthRuleTest {
                 .containsExactly("es-data-2");
     }
 
-    /** #779, #1424: upgrades hung for ever on a yellow that could not turn green. */
+    /** #779, #1424: upgrades waited forever for a yellow cluster that could not turn green. */
     @Test
     void upgradeEndsThoughReplicasCannotGoBack_opensearch779() {
-        Scene scene = halfUpgraded().says(a -> a.shards("logs/0: es-data-1 -"));
+        Scene scene = halfUpgraded().answers(a -> a.shards("logs/0: es-data-1 -"));
         assertThat(scene.replaced()).containsExactly("es-data-0");
     }
 
-    /** #977: disk full, yellow, and the resize that would have helped was blocked by the green gate. */
+    /** #977: a full disk made the cluster yellow, and the wait for green health blocked the resize. */
     @Test
     void volumesGrowWhateverTheHealth_opensearch977() {
         Scene scene = Scene.running(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-data-0 -").health(Status.YELLOW));
+                .answers(a -> a.shards("logs/0: es-data-0 -").health(Status.YELLOW));
         assertThat(scene.grown("data", "3Gi")).contains("es-data-0", "es-data-1");
     }
 }

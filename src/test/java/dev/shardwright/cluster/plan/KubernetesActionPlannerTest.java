@@ -63,12 +63,12 @@ class KubernetesActionPlannerTest {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         World world = new World(known).statefulSets().claims(Optional.empty());
         for (ElasticsearchFacts facts : List.of(
-                Fixtures.trouble(problem),
+                Fixtures.failedPoll(problem),
                 ElasticsearchFacts.NONE,
                 Fixtures.facts(Fixtures.known(NOW.minusSeconds(91), "es", UUID, true, NODES, Status.GREEN)),
                 Fixtures.facts(Fixtures.known(NOW, "es", UUID, false, NODES, Status.GREEN)),
                 Fixtures.facts(Fixtures.known(NOW, "es", null, true, NODES, Status.GREEN)))) {
-            assertThat(effects(known, world.facts(facts))).isEmpty();
+            assertThat(actions(known, world.facts(facts))).isEmpty();
         }
     }
 
@@ -76,12 +76,12 @@ class KubernetesActionPlannerTest {
     void neverChangesALabel() {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         World world = World.settled(known).claim("extra", 0, Optional.of(OTHER_UUID));
-        assertThat(effects(known, world)).isEmpty();
+        assertThat(actions(known, world)).isEmpty();
     }
 
     @Test
-    void theOfferStaysUntilStatusAndMajorityOfClaimsKnow() {
-        assertThat(effects(cluster, formedJustNow())).noneMatch(KubernetesAction.WithdrawOffer.class::isInstance);
+    void offerStaysUntilTheStatusAndMostClaimsHaveTheUuid() {
+        assertThat(actions(cluster, formedJustNow())).noneMatch(KubernetesAction.WithdrawOffer.class::isInstance);
 
         ElasticCluster recorded = Fixtures.formed(Fixtures.cluster());
         World oneClaim = new World(recorded)
@@ -90,19 +90,19 @@ class KubernetesActionPlannerTest {
                 .claim("master", 0, Optional.of(UUID))
                 .claim("master", 1, Optional.empty())
                 .claim("master", 2, Optional.empty());
-        assertThat(effects(recorded, oneClaim)).noneMatch(KubernetesAction.WithdrawOffer.class::isInstance);
+        assertThat(actions(recorded, oneClaim)).noneMatch(KubernetesAction.WithdrawOffer.class::isInstance);
         World twoClaims = oneClaim.claim("master", 1, Optional.of(UUID));
-        assertThat(effects(recorded, twoClaims)).contains(new KubernetesAction.WithdrawOffer());
+        assertThat(actions(recorded, twoClaims)).contains(new KubernetesAction.WithdrawOffer());
     }
 
     @Test
     void theOfferIsNotWithdrawnTwice() {
         ElasticCluster recorded = Fixtures.formed(Fixtures.cluster());
-        assertThat(effects(recorded, World.settled(recorded))).isEmpty();
+        assertThat(actions(recorded, World.settled(recorded))).isEmpty();
     }
 
     @Test
-    void mastersThatStartedBeforeTheOfferAreMadeAnewWhenTooFewTookIt() {
+    void mastersThatMissedTheOfferAreReplacedWhenTooFewTookIt() {
         World world = new World(cluster).statefulSets().offer(MASTERS);
         world.pod(
                 Pods.of(cluster, "master", 0).reports("empty", "none").running().build());
@@ -132,7 +132,7 @@ class KubernetesActionPlannerTest {
     }
 
     @Test
-    void mastersWithStateAndNodesThatHaveNotToldAreLeftAlone() {
+    void mastersWithStateOrWithoutAReportAreNotReplaced() {
         World world = new World(cluster).statefulSets().offer(MASTERS);
         world.pod(Pods.of(cluster, "master", 0)
                 .reports("present", "none")
@@ -167,7 +167,7 @@ class KubernetesActionPlannerTest {
     }
 
     @Test
-    void podThatGoesAlreadyIsNotDeletedAgain() {
+    void terminatingPodIsNotDeletedAgain() {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         World world = new World(known)
                 .statefulSets()
@@ -179,7 +179,7 @@ class KubernetesActionPlannerTest {
     }
 
     @Test
-    void dropsOnlyRevisionsThatNobodyUses() {
+    void dropsOnlyUnusedRevisions() {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         ElasticCluster earlier = Fixtures.clusterWith("config: {a: 1}");
         ElasticCluster older = Fixtures.clusterWith("config: {a: 2}");
@@ -192,7 +192,7 @@ class KubernetesActionPlannerTest {
                 .pod(Pods.of(known, "data", 0, revision(earlier, "data").hash())
                         .ready()
                         .build());
-        assertThat(effects(known, world))
+        assertThat(actions(known, world))
                 .containsExactlyInAnyOrder(
                         new KubernetesAction.DropRevision(
                                 record(older).getMetadata().getName()),
@@ -200,7 +200,7 @@ class KubernetesActionPlannerTest {
                                 record(oldest).getMetadata().getName()));
     }
 
-    /** The StatefulSet still makes pods of the earlier revision while the new one could not be applied. */
+    /** The StatefulSet still creates pods of the earlier revision until the new one is applied. */
     @Test
     void keepsTheRevisionOfAStatefulSetThatIsBehind() {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
@@ -210,38 +210,38 @@ class KubernetesActionPlannerTest {
                 .outdatedStatefulSet(data, revision(earlier, "data").hash())
                 .revision(record(earlier))
                 .configMap(files(earlier));
-        assertThat(effects(known, world)).noneMatch(KubernetesAction.DropRevision.class::isInstance);
+        assertThat(actions(known, world)).noneMatch(KubernetesAction.DropRevision.class::isInstance);
     }
 
     @Test
-    void dropsNoConfigMapThatIsNoRevision() {
+    void keepsConfigMapsThatAreNotRevisions() {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         ConfigMap mutable = files(Fixtures.clusterWith("config: {a: 1}"));
         mutable.setImmutable(null);
-        assertThat(effects(known, World.settled(known).configMap(mutable))).isEmpty();
+        assertThat(actions(known, World.settled(known).configMap(mutable))).isEmpty();
     }
 
-    /** Argo CD may take a claim with this label for its own, and delete it. */
+    /** Argo CD may treat a claim with this label as its own, and delete it. */
     @Test
     void labelOfTrackingToolsIsRemovedFromClaimsOnce() {
         ElasticCluster known = Fixtures.formed(Fixtures.cluster());
         World world = World.settled(known)
                 .changeClaim("es-data-0", c -> c.getMetadata().getLabels().put(Labels.INSTANCE, "es"));
-        assertThat(effects(known, world)).singleElement().isInstanceOf(KubernetesAction.UntrackClaim.class);
+        assertThat(actions(known, world)).singleElement().isInstanceOf(KubernetesAction.UntrackClaim.class);
         world.annotateClaim("es-data-0", Labels.INSTANCE_REMOVED, "true");
-        assertThat(effects(known, world)).isEmpty();
+        assertThat(actions(known, world)).isEmpty();
         World other = World.settled(known)
                 .changeClaim("es-data-0", c -> c.getMetadata().getLabels().put(Labels.INSTANCE, "of-the-user"));
-        assertThat(effects(known, other)).isEmpty();
+        assertThat(actions(known, other)).isEmpty();
     }
 
     @Test
-    void samePictureSamePlan() {
+    void sameObservationGivesTheSamePlan() {
         World world = formedJustNow()
                 .pod(Pods.of(cluster, "data", 0, "outdated").unschedulable("x").build());
-        Plan first = Planner.plan(cluster, world.see(), NOW);
+        Plan first = Planner.plan(cluster, world.observe(), NOW);
         for (int i = 0; i < 50; i++) {
-            assertThat(Planner.plan(cluster, world.see(), NOW)).isEqualTo(first);
+            assertThat(Planner.plan(cluster, world.observe(), NOW)).isEqualTo(first);
         }
     }
 
@@ -278,12 +278,12 @@ class KubernetesActionPlannerTest {
         return Fixtures.revision(of, of.getSpec().pool(pool).orElseThrow(), Optional.empty());
     }
 
-    private static List<KubernetesAction> effects(ElasticCluster of, World world) {
-        return Planner.plan(of, world.see(), NOW).actions();
+    private static List<KubernetesAction> actions(ElasticCluster of, World world) {
+        return Planner.plan(of, world.observe(), NOW).actions();
     }
 
     private List<String> labelled(World world) {
-        return effects(cluster, world).stream()
+        return actions(cluster, world).stream()
                 .filter(KubernetesAction.UpdateClaim.class::isInstance)
                 .map(e -> ((KubernetesAction.UpdateClaim) e).desired().getMetadata())
                 .filter(m -> m.getLabels().get(Labels.CLUSTER_UUID).equals(Labels.uuidAsLabel(UUID)))
@@ -292,7 +292,7 @@ class KubernetesActionPlannerTest {
     }
 
     private static List<String> replaced(ElasticCluster of, World world) {
-        return effects(of, world).stream()
+        return actions(of, world).stream()
                 .filter(KubernetesAction.ReplacePod.class::isInstance)
                 .map(e -> ((KubernetesAction.ReplacePod) e).pod().getMetadata().getName())
                 .toList();

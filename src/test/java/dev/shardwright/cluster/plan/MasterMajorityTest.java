@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When it is certain that the masters cannot elect one of them, when it is not known yet, and when there is no doubt. */
+/** Whether the masters have lost their majority: certainly, possibly, or not at all. */
 class MasterMajorityTest {
     private static final Duration LONG = MasterMajority.GRACE_PERIOD.plusSeconds(1);
 
     private final ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
     private final World world = new World(cluster).statefulSets();
-    private ElasticsearchFacts facts = trouble(FailureKind.NO_MASTER, LONG);
+    private ElasticsearchFacts facts = failedPoll(FailureKind.NO_MASTER, LONG);
 
     @Test
     void twoOfThreeVolumesLost() {
@@ -64,46 +64,47 @@ class MasterMajorityTest {
 
     @Test
     void masterThatStartsSlowly() {
-        lostBut(p -> p.reports("present", "none")
+        assertNotYetKnownWithMaster(p -> p.reports("present", "none")
                 .runningSince(
                         NOW.minus(MasterMajority.GRACE_PERIOD).plusSeconds(1).toString()));
     }
 
     @Test
-    void masterWithoutAPlace() {
-        lostBut(p -> p.unschedulable("no place"));
+    void unschedulableMaster() {
+        assertNotYetKnownWithMaster(p -> p.unschedulable("no place"));
     }
 
     @Test
     void masterThatCrashes() {
-        lostBut(p -> p.reports("present", "none").waiting("CrashLoopBackOff", "back-off", 5, "out of memory"));
+        assertNotYetKnownWithMaster(
+                p -> p.reports("present", "none").waiting("CrashLoopBackOff", "back-off", 5, "out of memory"));
     }
 
-    /** The kubelet is gone, and its last word is that all containers are ready. */
+    /** The kubelet is gone. Its last report was that all containers are ready. */
     @Test
     void masterOnALostKubernetesNode() {
-        lostBut(p -> p.reports("present", "none").running().condition("ContainersReady", "True"));
+        assertNotYetKnownWithMaster(p -> p.reports("present", "none").running().condition("ContainersReady", "True"));
     }
 
     @Test
     void masterWithoutAPod() {
         world.claim("master", 0, Optional.of(UUID));
-        notYetKnown("es-master-0");
+        assertNotYetKnown("es-master-0");
     }
 
     @Test
     void electionThatIsNotDueYet() {
-        facts = trouble(FailureKind.NO_MASTER, MasterMajority.GRACE_PERIOD.minusSeconds(1));
+        facts = failedPoll(FailureKind.NO_MASTER, MasterMajority.GRACE_PERIOD.minusSeconds(1));
         master(0, true, p -> p.reports("present", "none").running());
-        notYetKnown("the election");
+        assertNotYetKnown("the election");
     }
 
     @ParameterizedTest
     @EnumSource(value = FailureKind.class, names = "NO_MASTER", mode = EnumSource.Mode.EXCLUDE)
-    void silenceSaysNothing(FailureKind problem) {
-        facts = trouble(problem, LONG);
+    void otherPollFailuresDoNotIndicateALostMajority(FailureKind problem) {
+        facts = failedPoll(problem, LONG);
         master(0, true, p -> p.reports("present", "none").running());
-        others();
+        addTwoEmptyMasters();
         assertThat(doubt()).isEmpty();
     }
 
@@ -111,25 +112,25 @@ class MasterMajorityTest {
     void electedMasterLeavesNoDoubt() {
         facts = Fixtures.green(Fixtures.NODES);
         master(0, true, p -> p.reports("present", "none").ready());
-        others();
+        addTwoEmptyMasters();
         assertThat(doubt()).isEmpty();
     }
 
     /** Two of three volumes are lost, and the third master is in this state. */
-    private void lostBut(UnaryOperator<Pods> state) {
+    private void assertNotYetKnownWithMaster(UnaryOperator<Pods> state) {
         master(0, true, state);
-        notYetKnown("es-master-0");
+        assertNotYetKnown("es-master-0");
     }
 
-    private void notYetKnown(String waitsFor) {
-        others();
+    private void assertNotYetKnown(String waitsFor) {
+        addTwoEmptyMasters();
         assertThat(doubt()).hasValueSatisfying(d -> {
             assertThat(d.certain()).isFalse();
             assertThat(d.message()).contains("not known yet", "waiting for " + waitsFor);
         });
     }
 
-    private void others() {
+    private void addTwoEmptyMasters() {
         master(1, false, p -> p.reports("empty", "none").running());
         master(2, false, p -> p.reports("empty", "none").running());
     }
@@ -140,11 +141,11 @@ class MasterMajorityTest {
     }
 
     private Optional<MasterMajority> doubt() {
-        var seen = world.facts(facts).see();
+        var seen = world.facts(facts).observe();
         return MasterMajority.doubt(cluster, seen, BootstrapRule.decide(BootstrapView.of(cluster, seen, NOW)), NOW);
     }
 
-    private static ElasticsearchFacts trouble(FailureKind problem, Duration since) {
+    private static ElasticsearchFacts failedPoll(FailureKind problem, Duration since) {
         return new ElasticsearchFacts(
                 Optional.empty(), Optional.of(new PollFailure(problem, "it is so", NOW.minus(since), NOW)));
     }

@@ -105,7 +105,7 @@ class MetadataPlannerTest {
         return key + "=" + Digest.shortOf(value);
     }
 
-    /** Its deletion names the version of the pod that the plan was made for. */
+    /** The delete request has the resourceVersion from the plan as a precondition. */
     @Test
     void podThatIsReplacedIsNotChangedBefore() {
         Scene scene = scene().changed().wantsWith(TEAM);

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.Test;
 class NodeLossRuleTest {
     private static final int NODES = 400;
 
-    /** It is checked for each node whether the others have room. With hundreds of nodes, this must not take minutes. */
+    /** For each node, the rule checks whether the others have room. This must be fast with hundreds of nodes. */
     @Test
     void largeClusterIsCheckedQuickly() {
         String[] shards = IntStream.range(0, NODES * 10)
                 .mapToObj(i -> "i" + i + "/0: es-data-" + i % NODES + " es-data-" + (i + 1 + i / NODES) % NODES)
                 .toArray(String[]::new);
         Scene scene =
-                Scene.running("master 3 master", "data " + NODES + " data").says(a -> a.shards(shards));
+                Scene.running("master 3 master", "data " + NODES + " data").answers(a -> a.shards(shards));
         var cluster = scene.wanted();
-        var seen = scene.see();
+        var seen = scene.observe();
         Plan plan = scene.plan();
         assertCpuTimeBelow(Duration.ofSeconds(8), () -> assertThat(
                         NodeLossRule.poolsWithoutRoom(cluster, seen, plan, 0, Fixtures.NOW)

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One intent for each node, and what may not happen yet. */
+/** The planner gives each node one intent, and reports the rule that blocks it. */
 class NodePlannerTest {
     private static final String FEWER = """
             version: 8.19.21
@@ -68,7 +68,7 @@ class NodePlannerTest {
         assertThat(plan.evictionsAllowed()).contains(true);
     }
 
-    /** es-operator, #1447: nothing leaves before it is known to be empty, and of these facts nothing is. */
+    /** es-operator, #1447: a node is removed only if it is known to be empty. These facts contain no shards. */
     @Test
     void scaleDownKeepsNodesWhoseShardsAreNotKnown() {
         ElasticCluster fewer = Fixtures.formed(Fixtures.cluster(FEWER));
@@ -83,7 +83,7 @@ class NodePlannerTest {
     }
 
     @Test
-    void poolThatTheSpecDroppedStaysNodeByNode() {
+    void nodesOfADroppedPoolStayInThePlan() {
         ElasticCluster without = Fixtures.formed(Fixtures.cluster("""
                 version: 8.19.21
                 nodePools:
@@ -95,9 +95,9 @@ class NodePlannerTest {
         assertThat(node(plan, "es-data-1").blockedBy()).contains(NodeRule.ClusterStateUnknown);
     }
 
-    /** Somebody takes our label off a StatefulSet, or changes it: it is still known, and above all not made smaller. */
+    /** If a user removes or changes the pool label, the StatefulSet is still recognized and is not scaled down. */
     @Test
-    void labelOfAStatefulSetThatSomebodyChangedLosesNoNode() {
+    void changedLabelOfAStatefulSetRemovesNoNode() {
         for (Map<String, String> labels : List.of(Labels.of("es"), Map.of(Labels.POOL, "other"))) {
             World world = new World(cluster)
                     .statefulSet(pool(cluster, "data"), 7, s -> s.getMetadata().setLabels(labels));
@@ -131,9 +131,9 @@ class NodePlannerTest {
         assertThat(plan.actions()).noneMatch(KubernetesAction.ReplacePod.class::isInstance);
     }
 
-    /** What is on its volume can be moved away only when it runs once more. */
+    /** The shards on its volume can be moved only if the node runs again. */
     @Test
-    void podInWhichNothingRunsIsMadeAnewThoughItsNodeIsToBeRemoved() {
+    void outdatedCrashingPodIsReplacedEvenIfItsNodeIsLeaving() {
         ElasticCluster fewer = Fixtures.formed(Fixtures.cluster(FEWER));
         for (String revision : List.of("outdated", "")) {
             Pods pod = revision.isEmpty() ? Pods.of(fewer, "data", 1) : Pods.of(fewer, "data", 1, revision);
@@ -196,17 +196,17 @@ class NodePlannerTest {
 
     static Stream<Arguments> membershipUnknown() {
         return Stream.concat(
-                Stream.of(FailureKind.values()).map(Fixtures::trouble).map(Arguments::of),
+                Stream.of(FailureKind.values()).map(Fixtures::failedPoll).map(Arguments::of),
                 Stream.of(
                         Arguments.of(ElasticsearchFacts.NONE),
                         Arguments.of(Fixtures.facts(
                                 Fixtures.known(NOW.minusSeconds(91), "es", UUID, true, OTHERS, Status.GREEN)))));
     }
 
-    /** No process runs in it: what is known of the cluster, or is not, changes nothing about that. */
+    /** No process runs in the pod, so the facts about the cluster do not matter. */
     @ParameterizedTest
     @MethodSource("membershipUnknown")
-    void podThatWaitsToCrashAgainIsReplacedWhateverIsKnown(ElasticsearchFacts facts) {
+    void podInCrashLoopBackOffIsReplacedRegardlessOfFacts(ElasticsearchFacts facts) {
         for (ElasticsearchFacts known : List.of(facts, Fixtures.green(NODES), Fixtures.green(OTHERS))) {
             NodePlan node = dataNode(
                     outdated("es-data-0").waiting("CrashLoopBackOff", "back-off", 7, "unknown setting [x]"), known);
@@ -234,10 +234,10 @@ class NodePlannerTest {
                 .contains(NodeRule.ClusterStateUnknown);
     }
 
-    /** A mistake in its settings keeps it out for ever, and the corrected ones come only with a new pod. */
+    /** A wrong setting prevents the node from joining, and only a new pod gets the corrected settings. */
     @Test
     void runningPodThatDoesNotJoinForTwoMinutesIsReplaced() {
-        assertThat(dataNode(outdated("es-data-0").runningSince("2026-05-01T11:57:59Z"), heard(20, OTHERS))
+        assertThat(dataNode(outdated("es-data-0").runningSince("2026-05-01T11:57:59Z"), polled(20, OTHERS))
                         .blockedBy())
                 .isEmpty();
     }
@@ -247,13 +247,13 @@ class NodePlannerTest {
         return Stream.concat(
                 membershipUnknown().map(facts -> Arguments.of("unknown", longAgo, facts.get()[0])),
                 Stream.of(
-                        Arguments.of("started exactly two minutes ago", "2026-05-01T11:58:00Z", heard(1, OTHERS)),
-                        Arguments.of("Elasticsearch lists it", longAgo, heard(1, NODES)),
-                        Arguments.of("said 21 seconds ago", longAgo, heard(21, OTHERS)),
-                        Arguments.of("no elected master", longAgo, heard(1, List.of()))));
+                        Arguments.of("started exactly two minutes ago", "2026-05-01T11:58:00Z", polled(1, OTHERS)),
+                        Arguments.of("Elasticsearch lists it", longAgo, polled(1, NODES)),
+                        Arguments.of("the facts are 21 seconds old", longAgo, polled(21, OTHERS)),
+                        Arguments.of("no elected master", longAgo, polled(1, List.of()))));
     }
 
-    /** #1455: a readiness blip made it wipe a live cluster. */
+    /** #1455: a short readiness failure made the operator wipe a running cluster. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("notKnownToBeOutside")
     void runningPodThatIsNotReadyIsNotReplaced(String name, String since, ElasticsearchFacts facts) {
@@ -262,7 +262,7 @@ class NodePlannerTest {
         assertThat(node.blockedBy()).contains(NodeRule.ClusterStateUnknown);
     }
 
-    private static ElasticsearchFacts heard(long secondsAgo, List<String> nodes) {
+    private static ElasticsearchFacts polled(long secondsAgo, List<String> nodes) {
         return Fixtures.facts(Fixtures.known(NOW.minusSeconds(secondsAgo), "es", UUID, true, nodes, Status.GREEN));
     }
 
@@ -272,31 +272,33 @@ class NodePlannerTest {
         return node(plan(cluster, world), "es-data-0");
     }
 
-    /** Facts of a moment before a pod was made anew speak of its predecessor. */
+    /** Facts from just before a pod was replaced describe the previous pod. */
     @Test
-    void nodeIsAMemberOnlyIfItSaysThatItRunsInThisPod() {
+    void nodeThatReportsAnotherPodUidIsNotAMember() {
         Scene scene = Scene.running("master 3 master", "data 2 data");
-        assertThat(scene.node("es-data-1").state()).as("it does not say").isEqualTo(State.Member);
-        scene.says(a -> a.inPod("es-data-1", "uid-es-data-1"));
+        assertThat(scene.node("es-data-1").state())
+                .as("the node reports no pod UID")
+                .isEqualTo(State.Member);
+        scene.answers(a -> a.inPod("es-data-1", "uid-es-data-1"));
         assertThat(scene.node("es-data-1").state()).isEqualTo(State.Member);
         assertThat(scene.plan().isSettled()).isTrue();
-        scene.says(a -> a.inPod("es-data-1", "uid-of-the-pod-before"));
+        scene.answers(a -> a.inPod("es-data-1", "uid-of-the-pod-before"));
         assertThat(scene.node("es-data-1").state()).isEqualTo(State.Joining);
         assertThat(scene.node("es-data-1").view().member()).isEmpty();
         assertThat(scene.plan().isSettled()).isFalse();
     }
 
     @Test
-    void nodeWithoutAPodIsWhatElasticsearchSaysOfIt() {
+    void listedNodeWithoutAPodIsAnAbsentMember() {
         Scene scene = Scene.running("master 3 master", "data 2 data")
                 .podless("es-data-1")
-                .says(a -> a.inPod("es-data-1", "uid-of-the-pod-before"));
+                .answers(a -> a.inPod("es-data-1", "uid-of-the-pod-before"));
         assertThat(scene.node("es-data-1").view().member()).isPresent();
         assertThat(scene.node("es-data-1").state()).isEqualTo(State.Absent);
     }
 
     @Test
-    void readyPodThatElasticsearchDoesNotListIsNoMember() {
+    void readyPodThatElasticsearchDoesNotListIsNotAMember() {
         Plan plan = plan(cluster, World.settled(cluster).facts(Fixtures.green(NODES.subList(0, 4))));
         assertThat(node(plan, "es-data-1").state()).isEqualTo(State.Joining);
         assertThat(node(plan, "es-data-1").message()).contains("does not list");
@@ -305,7 +307,7 @@ class NodePlannerTest {
 
     /** #780: the status gave no hint when a StatefulSet could never start. */
     @Test
-    void refusalToMakePodsStandsInThePlan() {
+    void podCreationFailureIsReportedInThePlan() {
         World world = World.settledWithout(cluster, "es-data-0")
                 .creationFailure("es-data", NOW.minusSeconds(60), "forbidden: exceeded quota");
         NodePlan node = node(plan(cluster, world), "es-data-0");
@@ -315,7 +317,7 @@ class NodePlannerTest {
     }
 
     @Test
-    void pauseAndProblemsHoldBackWhatWouldBeDone() {
+    void pauseAndProblemsBlockAllActions() {
         ElasticCluster paused = Fixtures.formed(Fixtures.clusterWith("paused: true"));
         Plan whilePaused = plan(paused, brokenDataNode(paused));
         assertThat(node(whilePaused, "es-data-0").blockedBy()).contains(NodeRule.Paused);
@@ -335,7 +337,7 @@ class NodePlannerTest {
     }
 
     @Test
-    void evictionsOnlyFromAClusterKnownToBeWhole() {
+    void evictionsNeedGreenHealthAndAllNodes() {
         assertThat(evictions(Fixtures.green(NODES))).contains(true);
         assertThat(evictions(Fixtures.green(NODES.subList(0, 4)))).contains(false);
         assertThat(evictions(Fixtures.facts(Fixtures.known(UUID, NODES, Status.YELLOW))))
@@ -343,10 +345,12 @@ class NodePlannerTest {
         assertThat(evictions(Fixtures.facts(Fixtures.known(UUID, NODES, Status.RED))))
                 .contains(false);
         assertThat(evictions(ElasticsearchFacts.NONE))
-                .as("not asked yet: as it was")
+                .as("no poll yet: unchanged")
                 .isEmpty();
         for (var problem : FailureKind.values()) {
-            assertThat(evictions(Fixtures.trouble(problem))).as("%s", problem).contains(false);
+            assertThat(evictions(Fixtures.failedPoll(problem)))
+                    .as("%s", problem)
+                    .contains(false);
         }
     }
 
@@ -354,7 +358,7 @@ class NodePlannerTest {
         return plan(cluster, World.settled(cluster).facts(facts)).evictionsAllowed();
     }
 
-    /** Whatever the spec and the world look like: each node once. */
+    /** Each node appears exactly once in the plan, for random specs and observations. */
     @Test
     void exactlyOneIntentForEachNode() {
         Random random = new Random(7);
@@ -367,12 +371,12 @@ class NodePlannerTest {
                     - {name: data, replicas: %d, roles: [data], storage: {size: 1Gi}}
                     """.formatted(1 + random.nextInt(4), 1 + random.nextInt(4))));
             World world = new World(some);
-            List<String> there = new ArrayList<>();
+            List<String> existing = new ArrayList<>();
             for (String pool : List.of("master", "data", "gone")) {
                 int size = random.nextInt(5);
                 world.statefulSet(pool(some, pool), size);
                 for (int i = 0; i < size; i++) {
-                    there.add(Names.node("es", pool, i));
+                    existing.add(Names.node("es", pool, i));
                     if (random.nextBoolean()) {
                         world.pod(randomPod(random, some, pool, i));
                     }
@@ -382,11 +386,11 @@ class NodePlannerTest {
             assertThat(plan.nodes())
                     .extracting(NodePlan::node)
                     .doesNotHaveDuplicates()
-                    .containsAll(there);
+                    .containsAll(existing);
             assertThat(plan.nodes())
                     .filteredOn(
                             n -> n.intent() == Intent.Remove && n.blockedBy().isEmpty())
-                    .as("only what never was a part of the cluster goes without Elasticsearch's word")
+                    .as("without facts about shards, only nodes that never joined are removed")
                     .allMatch(n -> n.view().idle() && n.view().member().isEmpty());
             plan.actions().stream()
                     .filter(KubernetesAction.ReplacePod.class::isInstance)
@@ -399,8 +403,8 @@ class NodePlannerTest {
                     .map(NodePlan::node)
                     .collect(Collectors.toSet());
             plan.pools().forEach(p -> assertThat(p.replicas())
-                    .as("never fewer than there are")
-                    .isGreaterThanOrEqualTo((int) there.stream()
+                    .as("never fewer replicas than existing nodes")
+                    .isGreaterThanOrEqualTo((int) existing.stream()
                             .filter(n -> n.startsWith("es-" + p.name()) && !idle.contains(n))
                             .count()));
         }
@@ -417,7 +421,7 @@ class NodePlannerTest {
         };
     }
 
-    /** A world of five ready nodes, whatever the spec asks for. */
+    /** Five ready nodes, regardless of the spec. */
     private static World fiveNodes(ElasticCluster of) {
         World world = new World(of).statefulSet(pool(of, "master"), 3).statefulSet(pool(of, "data"), 2);
         for (String node : NODES) {
@@ -441,7 +445,7 @@ class NodePlannerTest {
     }
 
     private static Plan plan(ElasticCluster of, World world) {
-        return Planner.plan(of, world.see(), NOW);
+        return Planner.plan(of, world.observe(), NOW);
     }
 
     private static NodePlan node(Plan plan, String name) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whether everything that the operator asked of Elasticsearch for a while is taken back; unknown is no. */
+/** Whether the operator has undone all its temporary changes in Elasticsearch. Unknown counts as no. */
 class NothingLeftBehindTest {
     private static final String REASON = "shardwright: rolling restart";
 
@@ -26,7 +26,7 @@ class NothingLeftBehindTest {
     }
 
     @Test
-    void settledClusterHasNothingOfTheOperators() {
+    void settledClusterHasNoTemporaryChanges() {
         assertThat(scene().plan().nothingLeftBehind()).isTrue();
     }
 
@@ -37,17 +37,17 @@ class NothingLeftBehindTest {
                         .marked("es-master-2", "")
                         .size("master", 2)
                         .away("es-master-2")),
-                left("a filter", s -> s.says(a -> a.draining("es-data-1"))),
-                left("a filter for a node that nobody knows", s -> s.says(a -> a.draining("es-old-7"))),
+                left("a filter", s -> s.answers(a -> a.draining("es-data-1"))),
+                left("a filter for an unknown node", s -> s.answers(a -> a.draining("es-old-7"))),
                 left(
                         "a registration",
-                        s -> s.says(a -> a.shutdowns(new Entry(Answer.id("es-data-1"), "restart", REASON)))),
-                left("facts that nobody asked for", s -> s.facts(ElasticsearchFacts.NONE)),
-                left("no shards and settings", s -> s.says(a -> a.detailsAge(null))),
-                left("old facts", s -> s.says(a -> a.age(Duration.ofSeconds(21)))),
-                left("old shards and settings", s -> s.says(a -> a.detailsAge(Duration.ofSeconds(21)))),
-                left("no elected master", s -> s.says(a -> a.master(null))),
-                left("facts of another cluster", s -> s.says(a -> a.uuid(Fixtures.OTHER_UUID))));
+                        s -> s.answers(a -> a.shutdowns(new Entry(Answer.id("es-data-1"), "restart", REASON)))),
+                left("no poll yet", s -> s.facts(ElasticsearchFacts.NONE)),
+                left("no shards and settings", s -> s.answers(a -> a.detailsAge(null))),
+                left("old facts", s -> s.answers(a -> a.age(Duration.ofSeconds(21)))),
+                left("old shards and settings", s -> s.answers(a -> a.detailsAge(Duration.ofSeconds(21)))),
+                left("no elected master", s -> s.answers(a -> a.master(null))),
+                left("facts of another cluster", s -> s.answers(a -> a.uuid(Fixtures.OTHER_UUID))));
     }
 
     private static Arguments left(String name, Consumer<Scene> change) {
@@ -69,8 +69,8 @@ class NothingLeftBehindTest {
     }
 
     @Test
-    void whatOthersAskedForIsTheirs() {
-        Scene scene = scene().says(a -> a.excluded("es-master-2")
+    void changesOfOtherClientsDoNotCount() {
+        Scene scene = scene().answers(a -> a.excluded("es-master-2")
                 .setting("exclude._name", "es-data-1")
                 .shutdowns(new Entry(Answer.id("es-data-1"), "restart", "maintenance")));
         assertThat(scene.plan().nothingLeftBehind()).isTrue();

@@ -26,13 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever the cluster looks like, one pass breaks no guarantee. Seeded: a failure names its round. */
+/** No plan for a random cluster violates a guarantee. The seed is fixed, and a failure names its round. */
 @Tag("simulation")
 class PlannerInvariantsTest {
     private static final int ROUNDS = 3000;
 
-    /** One made-up cluster. */
-    private static final class Made {
+    private static final class RandomCluster {
         final int masters;
         final int wantedMasters;
         final int data;
@@ -43,7 +42,7 @@ class PlannerInvariantsTest {
         final Set<String> voters = new HashSet<>();
         final Scene scene;
 
-        Made(Random random) {
+        RandomCluster(Random random) {
             masters = 1 + random.nextInt(5);
             wantedMasters = 1 + random.nextInt(4);
             data = 1 + random.nextInt(4);
@@ -65,10 +64,10 @@ class PlannerInvariantsTest {
             for (int i = 0; i < data; i++) {
                 vary(random, "es-data-" + i);
             }
-            scene.says(a ->
+            scene.answers(a ->
                     a.shards(shards).draining(draining.toArray(String[]::new)).voters(voters.toArray(String[]::new)));
             if (random.nextBoolean()) {
-                scene.says(a -> a.shutdowns(new Entry(
+                scene.answers(a -> a.shutdowns(new Entry(
                         Answer.id("es-data-" + random.nextInt(data)), "restart", "shardwright: rolling restart")));
             }
         }
@@ -104,7 +103,7 @@ class PlannerInvariantsTest {
                 case 3 -> scene.podless(node);
                 case 4 -> scene.away(node);
                 case 5 -> scene.current(node);
-                case 6 -> scene.marked(node, "").says(a -> a.excluded(node));
+                case 6 -> scene.marked(node, "").answers(a -> a.excluded(node));
                 default -> {}
             }
         }
@@ -115,11 +114,11 @@ class PlannerInvariantsTest {
     }
 
     @Test
-    void noPassBreaksAGuarantee() {
-        play();
+    void noPlanViolatesAGuarantee() {
+        runRounds();
     }
 
-    /** Proof that the rounds can fail. */
+    /** Shows that the test can fail. */
     @ParameterizedTest
     @EnumSource(
             value = NodeRule.class,
@@ -130,34 +129,37 @@ class PlannerInvariantsTest {
                 "OnlyCopyOfShard",
                 "SharesShardWithDownNode"
             })
-    void withoutARuleTheRoundsFindTheBreach(NodeRule rule) {
-        assertThatThrownBy(() -> play(rule)).isInstanceOf(AssertionError.class).hasMessageContaining("round");
+    void withoutARuleTheRoundsFindAViolation(NodeRule rule) {
+        assertThatThrownBy(() -> runRounds(rule))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("round");
     }
 
-    private static void play(NodeRule... off) {
+    private static void runRounds(NodeRule... off) {
         Random random = new Random(20260501);
         int restarts = 0;
         int removals = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            Made made = new Made(random);
-            Plan plan = made.scene.planWithout(off);
-            List<NodePlan> restarted = free(plan, Intent.Restart);
-            List<NodePlan> removed = free(plan, Intent.Remove);
+            RandomCluster cluster = new RandomCluster(random);
+            Plan plan = cluster.scene.planWithout(off);
+            List<NodePlan> restarted = unblocked(plan, Intent.Restart);
+            List<NodePlan> removed = unblocked(plan, Intent.Remove);
             restarts += restarted.size();
             removals += removed.size();
             int number = round;
-            Supplier<String> where = () -> "round " + number + ": " + Arrays.toString(made.shards) + " " + plan.nodes();
+            Supplier<String> where =
+                    () -> "round " + number + ": " + Arrays.toString(cluster.shards) + " " + plan.nodes();
             assertOneIntent(plan, where);
-            assertRestartsAreSafe(made, restarted, where);
-            assertHoldersStayApart(made, restarted, where);
-            assertRemovalsAreSafe(made, removed, where);
+            assertRestartsAreSafe(cluster, restarted, where);
+            assertOneRestartPerShard(cluster, restarted, where);
+            assertRemovalsAreSafe(cluster, removed, where);
             assertVotesAreSafe(plan, where);
         }
-        assertThat(restarts).as("the rounds are worth something").isGreaterThan(100);
-        assertThat(removals).as("the rounds are worth something").isGreaterThan(100);
+        assertThat(restarts).as("the rounds contain enough changes").isGreaterThan(100);
+        assertThat(removals).as("the rounds contain enough changes").isGreaterThan(100);
     }
 
-    private static List<NodePlan> free(Plan plan, Intent intent) {
+    private static List<NodePlan> unblocked(Plan plan, Intent intent) {
         return plan.nodes().stream()
                 .filter(n -> n.intent() == intent && n.blockedBy().isEmpty())
                 .filter(n -> !n.view().idle() && n.state() != NodeCondition.State.Leaving)
@@ -176,11 +178,11 @@ class PlannerInvariantsTest {
                 .forEach(name -> assertThat(restart).as(where).contains(name));
     }
 
-    private static void assertRestartsAreSafe(Made made, List<NodePlan> restarted, Supplier<String> where) {
-        assertThat(restarted).as(where).hasSizeLessThanOrEqualTo(made.budget);
+    private static void assertRestartsAreSafe(RandomCluster cluster, List<NodePlan> restarted, Supplier<String> where) {
+        assertThat(restarted).as(where).hasSizeLessThanOrEqualTo(cluster.budget);
         Set<String> down = names(restarted);
-        boolean single = made.data == 1 && made.wantedData == 1;
-        List<ShardCopy> copies = made.copies();
+        boolean single = cluster.data == 1 && cluster.wantedData == 1;
+        List<ShardCopy> copies = cluster.copies();
         for (ShardCopy copy : copies) {
             boolean touched = down.stream().anyMatch(copy::isOn);
             if (touched && !single) {
@@ -193,9 +195,10 @@ class PlannerInvariantsTest {
         }
     }
 
-    private static void assertHoldersStayApart(Made made, List<NodePlan> restarted, Supplier<String> where) {
-        for (ShardCopy copy : made.copies()) {
-            Set<String> holders = made.copies().stream()
+    private static void assertOneRestartPerShard(
+            RandomCluster cluster, List<NodePlan> restarted, Supplier<String> where) {
+        for (ShardCopy copy : cluster.copies()) {
+            Set<String> holders = cluster.copies().stream()
                     .filter(other -> Answer.isSameShard(copy, other))
                     .flatMap(c -> names(restarted).stream().filter(c::isOn))
                     .collect(Collectors.toSet());
@@ -203,14 +206,14 @@ class PlannerInvariantsTest {
         }
     }
 
-    private static void assertRemovalsAreSafe(Made made, List<NodePlan> removed, Supplier<String> where) {
+    private static void assertRemovalsAreSafe(RandomCluster cluster, List<NodePlan> removed, Supplier<String> where) {
         for (NodePlan node : removed) {
-            assertThat(made.copies()).as(where).noneMatch(c -> c.isOn(node.node()));
+            assertThat(cluster.copies()).as(where).noneMatch(c -> c.isOn(node.node()));
             if (node.view().holdsShards() && node.view().member().isPresent()) {
-                assertThat(made.draining).as(where).contains(node.node());
+                assertThat(cluster.draining).as(where).contains(node.node());
             }
             if (node.view().member().isPresent()) {
-                assertThat(made.voters).as(where).doesNotContain(node.node());
+                assertThat(cluster.voters).as(where).doesNotContain(node.node());
             }
         }
         assertThat(removed.stream().filter(n -> n.view().isMasterEligible()).toList())

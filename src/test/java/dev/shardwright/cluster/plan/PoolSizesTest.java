@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many nodes each pool may have now: surge, sleep, dropped pools, and masters that are kept back. */
+/** How many nodes each pool may have now: surge, hibernation, dropped pools, and masters during an upgrade. */
 class PoolSizesTest {
     private static final String MASTERS = "master 3 master";
     private static final String DATA = "data 2 data";
@@ -30,7 +30,7 @@ class PoolSizesTest {
     void scalingUpNeedsNoElasticsearchAndHasNoSteps() {
         Scene scene = Scene.running(MASTERS, DATA).wants(MASTERS, "data 5 data").facts(ElasticsearchFacts.NONE);
         assertThat(scene.sizes()).containsEntry("data", 5);
-        assertThat(scene.free(Intent.Create)).containsExactly("es-data-2", "es-data-3", "es-data-4");
+        assertThat(scene.unblocked(Intent.Create)).containsExactly("es-data-2", "es-data-3", "es-data-4");
     }
 
     @ParameterizedTest(name = "surge {0}: {1} new nodes beside 3 old ones")
@@ -40,7 +40,7 @@ class PoolSizesTest {
                 .wants(MASTERS, "new 3 data")
                 .wantsWith("update: {maxSurge: " + surge + "}");
         assertThat(scene.sizes()).containsEntry("new", created).containsEntry("old", 3);
-        assertThat(scene.free(Intent.Create)).hasSize(created);
+        assertThat(scene.unblocked(Intent.Create)).hasSize(created);
         assertThat(scene.plan().nodes())
                 .filteredOn(n -> n.intent() == Intent.Create && n.blockedBy().isPresent())
                 .hasSize(3 - created)
@@ -55,7 +55,7 @@ class PoolSizesTest {
     }
 
     @Test
-    void placeOfANodeThatLeftIsFilled() {
+    void removedNodeFreesSurgeForANewOne() {
         Scene scene = Scene.running(MASTERS, "new 1 data", "old 3 data")
                 .wants(MASTERS, "new 3 data")
                 .size("old", 2)
@@ -63,13 +63,13 @@ class PoolSizesTest {
         assertThat(scene.sizes()).containsEntry("new", 2).containsEntry("old", 2);
     }
 
-    /** A StatefulSet was deleted with its pods left behind, in the middle of a scale-down. */
+    /** A StatefulSet was deleted during a scale-down, and its pods were orphaned. */
     @Test
-    void newStatefulSetTakesInEveryNodeThatElasticsearchLists() {
+    void newStatefulSetIncludesEveryNodeThatElasticsearchLists() {
         Scene shrinking = Scene.running(MASTERS, "data 4 data")
                 .wants(MASTERS, DATA)
                 .withoutStatefulSet("data")
-                .says(a -> a.shards("logs/0: es-data-3 es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-3 es-data-2"));
         assertThat(shrinking.sizes()).containsEntry("data", 4);
         assertThat(shrinking.node("es-data-3").intent()).isEqualTo(Intent.Remove);
         assertThat(shrinking.failing(FailureKind.UNREACHABLE).sizes()).containsEntry("data", 4);
@@ -79,20 +79,20 @@ class PoolSizesTest {
         assertThat(noRoom.sizes()).containsEntry("data", 3);
     }
 
-    /** The same when Elasticsearch has not been heard since the operator started. */
+    /** The same case, when Elasticsearch has not answered since the operator started. */
     @Test
-    void newStatefulSetTakesInEveryPodThatWasLeftBehind() {
+    void newStatefulSetIncludesEveryOrphanedPod() {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .wants(MASTERS, DATA)
                 .withoutStatefulSet("data")
                 .facts(ElasticsearchFacts.NONE);
-        assertThat(scene.sizes()).as("nothing is left of them").containsEntry("data", 2);
+        assertThat(scene.sizes()).as("no orphaned pod exists").containsEntry("data", 2);
         scene.world(w -> w.pod(Pods.of(scene.wanted(), "data", 3).ready().build()));
         assertThat(scene.sizes()).containsEntry("data", 4);
     }
 
     @Test
-    void newStatefulSetHasTheNodesThatTheStatusKnows() {
+    void newStatefulSetIncludesTheNodesInTheStatus() {
         ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
         ElasticClusterStatus s = cluster.getStatus();
         cluster.setStatus(new ElasticClusterStatus(
@@ -109,17 +109,17 @@ class PoolSizesTest {
                 s.autoscaling(),
                 s.certificates(),
                 s.conditions()));
-        Observation nothing = new World(cluster).see();
+        Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);
         assertThat(PoolSizes.existing("master", cluster, nothing)).isEmpty();
-        Observation heard = new World(cluster)
+        Observation polled = new World(cluster)
                 .facts(Fixtures.green(List.of("es-data-0", "es-data-1")))
-                .see();
-        assertThat(PoolSizes.existing("data", cluster, heard)).contains(2);
+                .observe();
+        assertThat(PoolSizes.existing("data", cluster, polled)).contains(2);
     }
 
     @Test
-    void wholeClusterComesAtOnce() {
+    void allNodesOfAClusterAreCreatedTogether() {
         Scene scene = Scene.running(MASTERS, DATA)
                 .withoutStatefulSet("master")
                 .withoutStatefulSet("data")
@@ -128,14 +128,14 @@ class PoolSizesTest {
     }
 
     @Test
-    void statefulSetThatSomebodyScaledDownComesBack() {
+    void manualScaleDownOfAStatefulSetIsReverted() {
         Scene scene =
                 Scene.running(MASTERS, DATA).size("data", 0).away("es-data-0").away("es-data-1");
         assertThat(scene.sizes()).containsEntry("data", 2);
     }
 
     @Test
-    void emptyStatefulSetOfADroppedPoolGoesOnceItsPodsHave() {
+    void statefulSetOfADroppedPoolIsDeletedAfterItsPods() {
         Scene scene = Scene.running(MASTERS, DATA, "old 1 data")
                 .wants(MASTERS, DATA)
                 .size("old", 0)
@@ -165,7 +165,7 @@ class PoolSizesTest {
     }
 
     @Test
-    void sleepTakesAllPodsAndRemembersTheirNumber() {
+    void hibernationScalesToZeroAndRecordsTheReplicas() {
         Plan plan = Scene.running(MASTERS, DATA).wantsWith("hibernate: true").plan();
         assertThat(plan.pools()).extracting(PoolTarget::replicas).containsExactly(0, 0);
         assertThat(plan.pools())
@@ -176,8 +176,8 @@ class PoolSizesTest {
     }
 
     @Test
-    void sleepingNodesAreKeptThough() {
-        Plan plan = asleep().wantsWith("hibernate: true").plan();
+    void hibernatedNodesHaveTheIntentKeep() {
+        Plan plan = hibernated().wantsWith("hibernate: true").plan();
         assertThat(plan.nodes()).hasSize(5).allSatisfy(n -> {
             assertThat(n.intent()).isEqualTo(Intent.Keep);
             assertThat(n.message()).contains("spec.hibernate is true");
@@ -185,10 +185,10 @@ class PoolSizesTest {
         assertThat(plan.pools())
                 .extracting(PoolTarget::hibernatedReplicas)
                 .containsExactly(Optional.of(3), Optional.of(2));
-        assertThat(dropped(asleep().wantsWith("hibernate: true"))).isFalse();
+        assertThat(dropped(hibernated().wantsWith("hibernate: true"))).isFalse();
     }
 
-    private static Scene asleep() {
+    private static Scene hibernated() {
         Scene scene = Scene.running(MASTERS, DATA)
                 .facts(ElasticsearchFacts.NONE)
                 .statefulSets(s -> {
@@ -207,8 +207,8 @@ class PoolSizesTest {
     }
 
     @Test
-    void clusterWakesAsItWas() {
-        Plan plan = asleep().plan();
+    void clusterResumesWithItsPreviousSize() {
+        Plan plan = hibernated().plan();
         assertThat(plan.pools()).extracting(PoolTarget::replicas).containsExactly(3, 2);
         assertThat(plan.pools()).extracting(PoolTarget::hibernatedReplicas).containsOnly(Optional.empty());
         assertThat(plan.nodes()).allSatisfy(n -> {
@@ -217,26 +217,26 @@ class PoolSizesTest {
         });
     }
 
-    /** The spec was made smaller during the sleep: every volume wakes, and leaves by the rules. */
+    /** The spec was scaled down during hibernation. All nodes start again, and then the removal rules apply. */
     @Test
-    void clusterThatSleptBiggerWakesInFull() {
-        Scene scene = asleep().wants("master 1 master", "data 1 data");
+    void clusterResumesWithAllNodesEvenIfTheSpecHasFewer() {
+        Scene scene = hibernated().wants("master 1 master", "data 1 data");
         assertThat(scene.sizes()).isEqualTo(Map.of("master", 3, "data", 2));
         assertThat(scene.node("es-data-1").intent()).isEqualTo(Intent.Remove);
-        assertThat(scene.holds("es-data-1")).contains(NodeRule.ClusterStateUnknown);
+        assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.ClusterStateUnknown);
     }
 
     @Test
-    void droppedPoolOfASleepingClusterIsNotDropped() {
-        Scene scene = asleep().wants(MASTERS, "other 2 data");
+    void droppedPoolOfAHibernatedClusterKeepsItsStatefulSet() {
+        Scene scene = hibernated().wants(MASTERS, "other 2 data");
         assertThat(scene.sizes()).containsEntry("data", 2);
         assertThat(dropped(scene)).isFalse();
-        assertThat(dropped(asleep().wants(MASTERS, "other 2 data").wantsWith("hibernate: true")))
+        assertThat(dropped(hibernated().wants(MASTERS, "other 2 data").wantsWith("hibernate: true")))
                 .isFalse();
     }
 
     @Test
-    void formingClusterIsNotPutToSleep() {
+    void formingClusterIsNotHibernated() {
         Scene scene = Scene.running(MASTERS, DATA).forming().wantsWith("hibernate: true");
         assertThat(scene.sizes()).isEqualTo(Map.of("master", 3, "data", 2));
     }
@@ -249,46 +249,49 @@ class PoolSizesTest {
         return scene.plan().pools().stream().filter(p -> p.name().equals(name)).findFirst();
     }
 
-    private static boolean held(Scene scene) {
+    private static boolean mastersKeepTheirTemplate(Scene scene) {
         return target(scene, "master").orElseThrow().pool().isEmpty();
     }
 
     @Test
     void mastersKeepTheirTemplateUntilAllOthersRunTheNewVersion() {
-        assertThat(held(upgrade())).isTrue();
+        assertThat(mastersKeepTheirTemplate(upgrade())).isTrue();
         assertThat(target(upgrade(), "data").orElseThrow().pool()).isPresent();
-        Scene oneLeft = upgrade().current("es-data-1").says(a -> a.version("es-data-1", "8.19.21"));
-        assertThat(held(oneLeft)).isTrue();
-        Scene silent = upgrade().current("es-data-0", "es-data-1").says(a -> a.version("es-data-1", "8.19.21"));
-        assertThat(held(silent)).as("es-data-0 still says the old one").isTrue();
-        Scene done = upgrade().current("es-data-0", "es-data-1").says(a -> a.version("es-data-0", "8.19.21")
+        Scene oneLeft = upgrade().current("es-data-1").answers(a -> a.version("es-data-1", "8.19.21"));
+        assertThat(mastersKeepTheirTemplate(oneLeft)).isTrue();
+        Scene silent = upgrade().current("es-data-0", "es-data-1").answers(a -> a.version("es-data-1", "8.19.21"));
+        assertThat(mastersKeepTheirTemplate(silent))
+                .as("es-data-0 still reports the old version")
+                .isTrue();
+        Scene done = upgrade().current("es-data-0", "es-data-1").answers(a -> a.version("es-data-0", "8.19.21")
                 .version("es-data-1", "8.19.21"));
-        assertThat(held(done)).isFalse();
+        assertThat(mastersKeepTheirTemplate(done)).isFalse();
     }
 
     @Test
-    void mastersKeepNothingBackWithoutAVersionUpgrade() {
-        assertThat(held(Scene.running(MASTERS, DATA).changed().behind("master")))
+    void mastersGetTheNewTemplateIfNoOtherNodeNeedsAnUpgrade() {
+        assertThat(mastersKeepTheirTemplate(
+                        Scene.running(MASTERS, DATA).changed().behind("master")))
                 .isFalse();
-        assertThat(held(Scene.running("master 3 master,data")
+        assertThat(mastersKeepTheirTemplate(Scene.running("master 3 master,data")
                         .version("8.19.4", "8.19.21")
                         .behind("master")))
                 .isFalse();
     }
 
-    /** A master's pod that dies in the middle of an upgrade comes back as it was, not newer than the data nodes. */
+    /** A master pod that fails during an upgrade restarts with the old version, so it is not newer than data nodes. */
     @Test
-    void masterThatIsJustBeingMadeAnewDoesNotEndTheWait() {
+    void restartingMasterDoesNotEndTheWait() {
         for (Scene scene : List.of(
                 upgrade().pod("es-master-0", p -> p.createdAt("2026-05-01T11:59:30Z")),
                 upgrade().pod("es-master-0", p -> p.createdAt("2026-05-01T11:59:30Z")
                         .unschedulable("no host")),
                 upgrade().pod("es-master-0", p -> p.ended(137, "OOMKilled", "")),
                 upgrade().pod("es-master-0", p -> p.waiting("CrashLoopBackOff", "back-off", 1, "killed")))) {
-            scene.says(a -> a.without("es-master-0").master("es-master-1"));
-            assertThat(held(scene)).isTrue();
+            scene.answers(a -> a.without("es-master-0").master("es-master-1"));
+            assertThat(mastersKeepTheirTemplate(scene)).isTrue();
             assertThat(scene.replaced()).isEmpty();
-            assertThat(scene.holds("es-master-0")).contains(NodeRule.StatefulSetOutdated);
+            assertThat(scene.blockedBy("es-master-0")).contains(NodeRule.StatefulSetOutdated);
         }
     }
 
@@ -299,8 +302,8 @@ class PoolSizesTest {
                         .unschedulable("no host")),
                 upgrade().pod("es-master-0", p -> p.initCrashingAfterReboot("install-plugins")),
                 upgrade().pod("es-master-0", p -> p.waiting("CrashLoopBackOff", "back-off", 7, "unknown setting")))) {
-            scene.says(a -> a.without("es-master-0").master("es-master-1"));
-            assertThat(held(scene)).isFalse();
+            scene.answers(a -> a.without("es-master-0").master("es-master-1"));
+            assertThat(mastersKeepTheirTemplate(scene)).isFalse();
         }
     }
 
@@ -309,19 +312,20 @@ class PoolSizesTest {
     void versionUpgradeRestartsOneDataNodeFirst_eck7979() {
         Scene scene = upgrade();
         assertThat(scene.replaced()).containsExactly("es-data-1");
-        assertThat(scene.holds("es-master-2")).contains(NodeRule.OtherNodesOutdated);
+        assertThat(scene.blockedBy("es-master-2")).contains(NodeRule.OtherNodesOutdated);
     }
 
     @Test
     void newMasterPoolWaitsForTheUpgradeOfTheOthers() {
         Scene scene = Scene.running(MASTERS, DATA).wants("new 3 master", DATA).version("8.19.4", "8.19.21");
         assertThat(target(scene, "new")).isEmpty();
-        assertThat(scene.holds("es-new-0")).contains(NodeRule.MaxSurgeReached);
+        assertThat(scene.blockedBy("es-new-0")).contains(NodeRule.MaxSurgeReached);
         assertThat(scene.node("es-new-0").message()).contains("until the version upgrade reaches this pool");
     }
 
     @Test
-    void runningMasterIsNoReasonToEndTheWait() {
-        assertThat(held(upgrade().pod("es-master-0", Pods::running))).isTrue();
+    void runningMasterDoesNotEndTheWait() {
+        assertThat(mastersKeepTheirTemplate(upgrade().pod("es-master-0", Pods::running)))
+                .isTrue();
     }
 }

@@ -34,12 +34,12 @@ class QuantityNotationTest {
                 .isNotEqualTo(revision(TEMPLATE.formatted("1025Mi", "512Mi")));
     }
 
-    /** Its pods would restart when the operator is upgraded. */
+    /** Otherwise an upgrade of the operator would restart the pods. */
     @Test
     void revisionOfAnEarlierOperatorStays() {
         ElasticCluster cluster = Fixtures.clusterOfPool("resources: {limits: {memory: 2048Mi}}");
         World world = World.settled(cluster);
-        ElasticCluster same = QuantityNotation.normalize(cluster, world.see());
+        ElasticCluster same = QuantityNotation.normalize(cluster, world.observe());
         assertThat(digest(same))
                 .isEqualTo(digest(cluster))
                 .isNotEqualTo(revision("resources: {limits: {memory: 2Gi}}"));
@@ -48,7 +48,7 @@ class QuantityNotationTest {
     /** The revision of a new pool. */
     private static String revision(String poolFields) {
         ElasticCluster cluster = Fixtures.clusterOfPool(poolFields);
-        return digest(QuantityNotation.normalize(cluster, new World(cluster).see()));
+        return digest(QuantityNotation.normalize(cluster, new World(cluster).observe()));
     }
 
     private static String digest(ElasticCluster cluster) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Guarantee 3: a data node leaves only when it holds no shard; and in which order nodes leave. */
+/** Guarantee 3: a data node is removed only when it holds no shard. Also tests the order of removals. */
 class RemovalRulesTest {
     private static final String MASTERS = "master 3 master";
 
@@ -23,12 +23,12 @@ class RemovalRulesTest {
     private static Scene drained() {
         return Scene.running(MASTERS, "data 3 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-data-0 es-data-1").draining("es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-1").draining("es-data-2"));
     }
 
     @Test
     void drainedNodeLeaves() {
-        assertThat(drained().holds("es-data-2")).isEmpty();
+        assertThat(drained().blockedBy("es-data-2")).isEmpty();
         assertThat(drained().node("es-data-2").message()).contains("is being removed");
         assertThat(drained().sizes()).containsEntry("data", 2).containsEntry("master", 3);
         assertThat(drained().steps())
@@ -37,9 +37,9 @@ class RemovalRulesTest {
     }
 
     @Test
-    void nodeIsAskedToGiveItsShardsAwayBeforeItLeaves() {
-        Scene scene = drained().says(a -> a.setting("exclude.shardwright_node", null));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DrainInProgress);
+    void nodeIsDrainedBeforeItLeaves() {
+        Scene scene = drained().answers(a -> a.setting("exclude.shardwright_node", null));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DrainInProgress);
         assertThat(scene.steps()).containsExactly(new Drain(Set.of("es-data-2")));
         assertThat(scene.sizes()).containsEntry("data", 3);
     }
@@ -61,8 +61,8 @@ class RemovalRulesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("held")
     void nodeStaysWhile(String name, String... shards) {
-        Scene scene = drained().says(a -> a.shards(shards));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DrainInProgress);
+        Scene scene = drained().answers(a -> a.shards(shards));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DrainInProgress);
         assertThat(scene.node("es-data-2").message()).contains("1 left");
         assertThat(scene.sizes()).containsEntry("data", 3);
         assertThat(scene.steps()).isEmpty();
@@ -70,24 +70,24 @@ class RemovalRulesTest {
 
     @Test
     void relocatingShardCountsAsHeld_opensearch1447() {
-        Scene scene = drained().says(a -> a.shards("logs/0: es-data-2>es-data-0 es-data-1"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DrainInProgress);
+        Scene scene = drained().answers(a -> a.shards("logs/0: es-data-2>es-data-0 es-data-1"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DrainInProgress);
         assertThat(scene.node("es-data-2").message()).contains("logs[0]");
     }
 
-    /** es-operator: once retries had run out, a wait for an empty node reported success with shards left. */
+    /** es-operator: after the last retry, the wait for an empty node reported success although shards remained. */
     @Test
-    void noLengthOfTimeMakesANodeEmpty_esOperator() {
+    void drainHasNoTimeout_esOperator() {
         Scene scene = drained()
-                .says(a -> a.shards("logs/0: es-data-2 es-data-1"))
+                .answers(a -> a.shards("logs/0: es-data-2 es-data-1"))
                 .pod("es-data-2", p -> p.createdAt("2020-01-01T00:00:00Z").ready());
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DrainInProgress);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DrainInProgress);
     }
 
     @Test
-    void sixShardsAreNamedInFiveWords() {
+    void messageNamesAtMostFiveShards() {
         Scene scene = drained()
-                .says(a -> a.shards(
+                .answers(a -> a.shards(
                         "a/0: es-data-2",
                         "b/0: es-data-2",
                         "c/0: es-data-2",
@@ -98,83 +98,83 @@ class RemovalRulesTest {
     }
 
     @Test
-    void nodeThatIsAwayStaysWhileACopyIsMissing() {
-        Scene scene = drained().away("es-data-2").says(a -> a.shards("a/0: es-data-0", "logs/0: - -"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.PrimaryShardMissing);
+    void downNodeStaysWhileAPrimaryIsMissing() {
+        Scene scene = drained().away("es-data-2").answers(a -> a.shards("a/0: es-data-0", "logs/0: - -"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.PrimaryShardMissing);
         assertThat(scene.node("es-data-2").message()).contains("logs[0]").contains("on this node's volume");
     }
 
     @Test
     void nodeStaysWhileAPrimaryRecovers() {
-        Scene scene = drained().says(a -> a.shards("logs/0: ~es-data-0"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.PrimaryShardMissing);
+        Scene scene = drained().answers(a -> a.shards("logs/0: ~es-data-0"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.PrimaryShardMissing);
     }
 
     @Test
-    void missingReplicaHoldsNoRemoval() {
-        Scene scene = drained().says(a -> a.shards("logs/0: es-data-0 es-data-1 -"));
-        assertThat(scene.holds("es-data-2")).isEmpty();
+    void missingReplicaDoesNotBlockARemoval() {
+        Scene scene = drained().answers(a -> a.shards("logs/0: es-data-0 es-data-1 -"));
+        assertThat(scene.blockedBy("es-data-2")).isEmpty();
     }
 
-    /** Its pod is gone with its host, and the spec that knew its roles too: the volume still says what may be on it. */
+    /** The pod is lost and the pool is not in the spec. The label of the claim still shows that it may hold shards. */
     @Test
-    void awayNodeOfADroppedPoolStaysWhileACopyIsMissing() {
+    void downNodeOfADroppedPoolStaysWhileAPrimaryIsMissing() {
         Scene scene = Scene.running(MASTERS, "old 2 data", "data 2 data")
                 .wants(MASTERS, "data 2 data")
                 .away("es-old-1")
-                .says(a -> a.shards("logs/0: -"));
-        assertThat(scene.holds("es-old-1")).contains(NodeRule.PrimaryShardMissing);
+                .answers(a -> a.shards("logs/0: -"));
+        assertThat(scene.blockedBy("es-old-1")).contains(NodeRule.PrimaryShardMissing);
         assertThat(scene.sizes()).containsEntry("old", 2);
     }
 
     @Test
-    void awayNodeWhoseShardsAreServedElsewhereLeaves() {
+    void downNodeWhoseShardsAreServedElsewhereLeaves() {
         Scene scene = drained().away("es-data-2");
-        assertThat(scene.holds("es-data-2")).isEmpty();
+        assertThat(scene.blockedBy("es-data-2")).isEmpty();
         assertThat(scene.sizes()).containsEntry("data", 2);
     }
 
-    /** A StatefulSet takes its highest number, whichever node was meant. */
+    /** A StatefulSet always removes the pod with the highest ordinal. */
     @Test
-    void emptyNodeStaysUntilTheOneAboveItIsEmptyToo() {
+    void emptyNodeStaysUntilTheHigherOrdinalIsEmpty() {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-data-0 es-data-1", "x/0: es-data-3 es-data-0")
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-1", "x/0: es-data-3 es-data-0")
                         .draining("es-data-2", "es-data-3"));
-        assertThat(scene.holds("es-data-3")).contains(NodeRule.DrainInProgress);
+        assertThat(scene.blockedBy("es-data-3")).contains(NodeRule.DrainInProgress);
         assertThat(scene.sizes()).containsEntry("data", 4);
-        assertThat(scene.says(a -> a.shards("x/0: es-data-1 es-data-0")).sizes())
+        assertThat(scene.answers(a -> a.shards("x/0: es-data-1 es-data-0")).sizes())
                 .containsEntry("data", 2);
     }
 
     @Test
-    void lowerNodeThatIsStillFullHoldsNoHigherOne() {
+    void lowerOrdinalWithShardsDoesNotBlockAHigherOne() {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("x/0: es-data-2 es-data-0").draining("es-data-2", "es-data-3"));
-        assertThat(scene.free(Intent.Remove)).containsExactly("es-data-3");
+                .answers(a -> a.shards("x/0: es-data-2 es-data-0").draining("es-data-2", "es-data-3"));
+        assertThat(scene.unblocked(Intent.Remove)).containsExactly("es-data-3");
         assertThat(scene.sizes()).containsEntry("data", 3);
     }
 
     static Stream<Arguments> notBegun() {
         return Stream.of(
-                last("is on its way into the cluster", s -> s.pod(
-                                "es-data-3", p -> p.runningSince("2026-05-01T11:59:00Z"))
-                        .says(a -> a.without("es-data-3"))),
-                last(
-                        "has shards that nothing that stays may hold",
-                        s -> s.says(a -> a.shards("x/0: es-data-3").indexSetting("x", "require._name", "es-data-3"))),
-                last(
+                testCase("is joining the cluster", s -> s.pod("es-data-3", p -> p.runningSince("2026-05-01T11:59:00Z"))
+                        .answers(a -> a.without("es-data-3"))),
+                testCase(
+                        "has shards that no remaining node may hold",
+                        s -> s.answers(
+                                a -> a.shards("x/0: es-data-3").indexSetting("x", "require._name", "es-data-3"))),
+                testCase(
                         "has shards that may not move",
-                        s -> s.says(a -> a.shards("x/0: es-data-3 es-data-0").setting("enable", "none"))));
+                        s -> s.answers(a -> a.shards("x/0: es-data-3 es-data-0").setting("enable", "none"))));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("notBegun")
-    void nodeDoesNotBeginToLeaveWhileTheOneAbove(String name, Consumer<Scene> change) {
+    void drainDoesNotStartWhileTheHigherOrdinal(String name, Consumer<Scene> change) {
         Scene scene = Scene.running(MASTERS, "data 4 data").wants(MASTERS, "data 2 data");
         change.accept(scene);
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.HigherOrdinalNotDraining);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.HigherOrdinalNotDraining);
         assertThat(scene.node("es-data-2").message()).contains("es-data-3");
         assertThat(scene.steps()).isEmpty();
         assertThat(scene.sizes()).containsEntry("data", 4);
@@ -184,43 +184,43 @@ class RemovalRulesTest {
     void nodesOfAPoolAreDrainedTogether() {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("x/0: es-data-3 es-data-2"));
+                .answers(a -> a.shards("x/0: es-data-3 es-data-2"));
         assertThat(scene.steps()).containsExactly(new Drain(Set.of("es-data-2", "es-data-3")));
         assertThat(scene.sizes()).containsEntry("data", 4);
     }
 
     @Test
-    void idleNodeInTheMiddleStaysUntilTheOneAboveIsEmpty() {
+    void idleNodeStaysUntilTheHigherOrdinalIsEmpty() {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .wants(MASTERS, "data 2 data")
                 .unlabelled("es-data-2")
                 .pod("es-data-2", p -> p.unschedulable("x"))
-                .says(a -> a.without("es-data-2").shards("x/0: es-data-3 es-data-0"));
+                .answers(a -> a.without("es-data-2").shards("x/0: es-data-3 es-data-0"));
         assertThat(scene.sizes()).containsEntry("data", 4);
-        scene.says(a -> a.setting("enable", "none"));
-        assertThat(scene.holds("es-data-2"))
-                .as("the one above cannot even begin")
+        scene.answers(a -> a.setting("enable", "none"));
+        assertThat(scene.blockedBy("es-data-2"))
+                .as("the drain of the higher ordinal cannot start")
                 .contains(NodeRule.HigherOrdinalNotDraining);
-        scene.says(a ->
+        scene.answers(a ->
                 a.setting("enable", "all").shards("x/0: es-data-1 es-data-0").draining("es-data-3"));
         assertThat(scene.sizes()).containsEntry("data", 2);
     }
 
     static Stream<Arguments> lastMasters() {
         return Stream.of(
-                last("the other one is not in the cluster", s -> s.says(a -> a.without("es-new-0"))),
-                last("the other one is not ready", s -> s.pod("es-new-0", p -> p.running())),
-                last("the other one is away", s -> s.away("es-new-0")),
-                last(
-                        "the other one was listed in the pod before",
-                        s -> s.says(a -> a.inPod("es-new-0", "uid-of-the-pod-before"))),
-                last("the other one may not vote", s -> s.says(a -> a.excluded("es-new-0"))),
-                last(
+                testCase("the other one is not in the cluster", s -> s.answers(a -> a.without("es-new-0"))),
+                testCase("the other one is not ready", s -> s.pod("es-new-0", p -> p.running())),
+                testCase("the other one is down", s -> s.away("es-new-0")),
+                testCase(
+                        "the other one is listed with its previous pod",
+                        s -> s.answers(a -> a.inPod("es-new-0", "uid-of-the-pod-before"))),
+                testCase("the other one may not vote", s -> s.answers(a -> a.excluded("es-new-0"))),
+                testCase(
                         "the other one only votes",
-                        s -> s.says(a -> a.node("es-new-0", "8.19.21", List.of("master", "voting_only")))));
+                        s -> s.answers(a -> a.node("es-new-0", "8.19.21", List.of("master", "voting_only")))));
     }
 
-    private static Arguments last(String name, Consumer<Scene> change) {
+    private static Arguments testCase(String name, Consumer<Scene> change) {
         return Arguments.of(name, change);
     }
 
@@ -228,12 +228,12 @@ class RemovalRulesTest {
         return Scene.running("old 1 master", "new 1 master", "data 2 data")
                 .wants("new 1 master", "data 2 data")
                 .marked("es-old-0", "")
-                .says(a -> a.excluded("es-old-0").voters("es-new-0").master("es-new-0"));
+                .answers(a -> a.excluded("es-old-0").voters("es-new-0").master("es-new-0"));
     }
 
     @Test
-    void oldMasterLeavesOnceTheNewOneElects() {
-        assertThat(masterSwap().holds("es-old-0")).isEmpty();
+    void oldMasterLeavesOnceTheNewOneVotes() {
+        assertThat(masterSwap().blockedBy("es-old-0")).isEmpty();
         assertThat(masterSwap().sizes()).containsEntry("old", 0);
     }
 
@@ -242,32 +242,32 @@ class RemovalRulesTest {
     void lastMasterStaysWhen(String name, Consumer<Scene> change) {
         Scene scene = masterSwap();
         change.accept(scene);
-        assertThat(scene.holds("es-old-0")).contains(NodeRule.LastMaster);
+        assertThat(scene.blockedBy("es-old-0")).contains(NodeRule.LastMaster);
         assertThat(scene.sizes()).containsEntry("old", 1);
     }
 
-    /** Which of them is the last is decided when their turn comes. */
+    /** The rule LastMaster is checked separately for each master when it is the next to be removed. */
     @Test
     void masterThatIsToGoLaterIsNotTheLastOne() {
         Scene scene = Scene.running("master 3 master", "data 2 data")
                 .wants("master 1 master", "data 2 data")
                 .wantsWith("update: {ignoreRules: [ReplacementsNotJoined]}")
                 .away("es-master-0");
-        assertThat(scene.holds("es-master-2")).contains(NodeRule.OtherMasterChanging);
-        assertThat(scene.pod("es-master-1", p -> p.ready().leaving()).holds("es-master-2"))
-                .as("the only other one goes right now")
+        assertThat(scene.blockedBy("es-master-2")).contains(NodeRule.OtherMasterChanging);
+        assertThat(scene.pod("es-master-1", p -> p.ready().leaving()).blockedBy("es-master-2"))
+                .as("the only other master is terminating")
                 .contains(NodeRule.LastMaster);
     }
 
     @Test
-    void masterStaysWhenTheOnlyOtherOneLosesItsVoteInThisPass() {
+    void masterStaysWhenTheOnlyOtherOneLosesItsVoteInThisPlan() {
         Scene scene = Scene.running("a 1 master", "b 1 master", "new 1 master", "data 2 data")
                 .wants("new 1 master", "data 2 data")
                 .unlabelled("es-new-0")
                 .away("es-new-0");
         assertThat(scene.marks()).containsOnlyKeys("es-a-0");
-        assertThat(scene.holds("es-a-0")).contains(NodeRule.StillInVotingConfiguration);
-        assertThat(scene.holds("es-b-0")).contains(NodeRule.LastMaster);
+        assertThat(scene.blockedBy("es-a-0")).contains(NodeRule.StillInVotingConfiguration);
+        assertThat(scene.blockedBy("es-b-0")).contains(NodeRule.LastMaster);
     }
 
     /** One mixed node becomes dedicated pools: the new master joins before the old one leaves. */
@@ -275,64 +275,66 @@ class RemovalRulesTest {
     void replacementsJoinBeforeANodeBeginsToLeave() {
         Scene scene = Scene.running("old 2 data", MASTERS, "data 2 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-old-0 es-old-1"));
+                .answers(a -> a.shards("logs/0: es-old-0 es-old-1"));
         assertThat(scene.steps()).containsExactly(new Drain(Set.of("es-old-0", "es-old-1")));
         Scene missing = Scene.running("old 2 data", MASTERS, "data 2 data")
                 .wants(MASTERS, "data 2 data")
                 .away("es-data-1")
-                .says(a -> a.shards("logs/0: es-old-0 es-old-1"));
+                .answers(a -> a.shards("logs/0: es-old-0 es-old-1"));
         assertThat(missing.steps())
-                .as("one of the old ones has to fill in")
+                .as("one old node stays in place of the missing one")
                 .containsExactly(new Drain(Set.of("es-old-1")));
-        assertThat(missing.holds("es-old-0")).contains(NodeRule.ReplacementsNotJoined);
+        assertThat(missing.blockedBy("es-old-0")).contains(NodeRule.ReplacementsNotJoined);
         assertThat(missing.node("es-old-0").message()).contains("1 of 2").contains("data");
     }
 
     static Stream<Arguments> notJoined() {
         return Stream.of(
-                last("not in the cluster", s -> s.says(a -> a.without("es-data-1"))),
-                last("not ready", s -> s.pod("es-data-1", p -> p.running())),
-                last("listed in the pod before", s -> s.says(a -> a.inPod("es-data-1", "uid-of-the-pod-before"))),
-                last("going", s -> s.pod("es-data-1", p -> p.ready().leaving())),
-                last(
-                        "made after Elasticsearch was heard",
+                testCase("not in the cluster", s -> s.answers(a -> a.without("es-data-1"))),
+                testCase("not ready", s -> s.pod("es-data-1", p -> p.running())),
+                testCase(
+                        "listed with its previous pod",
+                        s -> s.answers(a -> a.inPod("es-data-1", "uid-of-the-pod-before"))),
+                testCase("terminating", s -> s.pod("es-data-1", p -> p.ready().leaving())),
+                testCase(
+                        "created after the last poll",
                         s -> s.pod("es-data-1", p -> p.createdAt("2026-05-01T12:00:00Z")
                                 .ready())));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("notJoined")
-    void nodeStaysWhileTheOneThatTakesOverIs(String name, Consumer<Scene> change) {
+    void nodeStaysWhileItsReplacementIs(String name, Consumer<Scene> change) {
         Scene scene = Scene.running(MASTERS, "data 3 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-data-0 es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-2"));
         change.accept(scene);
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.ReplacementsNotJoined);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.ReplacementsNotJoined);
         assertThat(scene.steps()).isEmpty();
     }
 
     @Test
-    void drainThatHasBegunGoesOnWhenAnotherNodeFails() {
-        Scene scene = drained().away("es-data-1").says(a -> a.shards("logs/0: es-data-0 -"));
-        assertThat(scene.holds("es-data-2")).isEmpty();
+    void startedDrainContinuesWhenAnotherNodeFails() {
+        Scene scene = drained().away("es-data-1").answers(a -> a.shards("logs/0: es-data-0 -"));
+        assertThat(scene.blockedBy("es-data-2")).isEmpty();
     }
 
     @Test
-    void tierThatTakesOverCounts() {
+    void dataRoleCountsAsAReplacementForTiers() {
         Scene scene = Scene.running(MASTERS, "old 2 data_hot,data_content", "data 2 data")
                 .wants(MASTERS, "data 2 data")
-                .says(a -> a.shards("logs/0: es-old-0 es-data-0"));
+                .answers(a -> a.shards("logs/0: es-old-0 es-data-0"));
         assertThat(scene.steps()).containsExactly(new Drain(Set.of("es-old-0", "es-old-1")));
     }
 
     @Test
-    void withoutSurgeAnOldNodeGoesBeforeTheNewOneComes() {
+    void withoutSurgeAnOldNodeIsRemovedFirst() {
         Scene scene = Scene.running(MASTERS, "old 3 data")
                 .wants(MASTERS, "data 3 data")
                 .wantsWith("update: {maxSurge: 0}")
-                .says(a -> a.shards("logs/0: es-old-0 es-old-1"));
+                .answers(a -> a.shards("logs/0: es-old-0 es-old-1"));
         assertThat(scene.steps()).containsExactly(new Drain(Set.of("es-old-2")));
-        assertThat(scene.holds("es-old-1")).contains(NodeRule.ReplacementsNotJoined);
+        assertThat(scene.blockedBy("es-old-1")).contains(NodeRule.ReplacementsNotJoined);
         assertThat(scene.sizes()).containsEntry("data", 0).containsEntry("old", 3);
     }
 
@@ -342,8 +344,8 @@ class RemovalRulesTest {
                 .wants(MASTERS, "data 2 data")
                 .wantsWith("update: {ignoreRules: [ReplacementsNotJoined]}")
                 .away("es-data-1")
-                .says(a -> a.shards("logs/0: es-data-0 es-data-2", "x/0: es-data-2"));
-        assertThat(scene.holds("es-data-2")).isNotEqualTo(Optional.of(NodeRule.ReplacementsNotJoined));
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-2", "x/0: es-data-2"));
+        assertThat(scene.blockedBy("es-data-2")).isNotEqualTo(Optional.of(NodeRule.ReplacementsNotJoined));
     }
 
     /** ECK #9732, #8705: the restart of a node that was being drained replaced its removal. */
@@ -352,9 +354,9 @@ class RemovalRulesTest {
         Scene scene = Scene.running(MASTERS, "data 3 data")
                 .wants(MASTERS, "data 2 data")
                 .changed()
-                .says(a -> a.shards("logs/0: es-data-2 es-data-1").draining("es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-2 es-data-1").draining("es-data-2"));
         assertThat(scene.node("es-data-2").intent()).isEqualTo(Intent.Remove);
         assertThat(scene.replaced()).doesNotContain("es-data-2");
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.DrainInProgress);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.DrainInProgress);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Guarantee 5: one node after the other, data before masters, never the only copy. */
+/** Guarantee 5: nodes restart one at a time, data nodes before masters, and never with the only copy of a shard. */
 class RestartRulesTest {
     private static final String MASTERS = "master 3 master";
     private static final String REASON = "shardwright: rolling restart";
@@ -26,25 +26,25 @@ class RestartRulesTest {
     private static Scene scene() {
         return Scene.running(MASTERS, "data 3 data")
                 .changed()
-                .says(a -> a.shards("logs/0: es-data-0 es-data-1", "logs/1: es-data-1 es-data-2"));
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-1", "logs/1: es-data-1 es-data-2"));
     }
 
     /** #738: one config change restarted all data pools at once. */
     @Test
     void oneNodeAfterTheOther_opensearch738() {
         assertThat(scene().replaced()).containsExactly("es-data-2");
-        assertThat(scene().holds("es-data-1")).contains(NodeRule.MaxUnavailableReached);
+        assertThat(scene().blockedBy("es-data-1")).contains(NodeRule.MaxUnavailableReached);
         assertThat(scene().node("es-data-1").message()).contains("es-data-2").contains("maxUnavailable is 1");
     }
 
     @Test
     void dataFirstThenMastersAndTheElectedOneLast() {
-        assertThat(scene().holds("es-master-2")).contains(NodeRule.OtherNodesOutdated);
-        Scene masters = scene().current("es-data-0", "es-data-1", "es-data-2").says(a -> a.master("es-master-2"));
+        assertThat(scene().blockedBy("es-master-2")).contains(NodeRule.OtherNodesOutdated);
+        Scene masters = scene().current("es-data-0", "es-data-1", "es-data-2").answers(a -> a.master("es-master-2"));
         assertThat(masters.replaced()).containsExactly("es-master-1");
-        assertThat(masters.holds("es-master-2")).contains(NodeRule.OtherNodesOutdated);
+        assertThat(masters.blockedBy("es-master-2")).contains(NodeRule.OtherNodesOutdated);
         Scene last = scene().current("es-data-0", "es-data-1", "es-data-2", "es-master-0", "es-master-1")
-                .says(a -> a.master("es-master-2"));
+                .answers(a -> a.master("es-master-2"));
         assertThat(last.replaced()).containsExactly("es-master-2");
     }
 
@@ -63,12 +63,12 @@ class RestartRulesTest {
         Scene scene = Scene.running(MASTERS, "data 2 data")
                 .version("8.19.4", "8.19.21")
                 .current("es-data-0", "es-data-1")
-                .says(a -> a.version("es-data-1", "8.19.21"));
-        assertThat(scene.holds("es-master-2")).contains(NodeRule.OtherNodesOutdated);
+                .answers(a -> a.version("es-data-1", "8.19.21"));
+        assertThat(scene.blockedBy("es-master-2")).contains(NodeRule.OtherNodesOutdated);
         assertThat(scene.node("es-master-2").message()).contains("es-data-0 to run 8.19.21");
-        scene.says(a -> a.version("es-data-0", null));
-        assertThat(scene.holds("es-master-2")).as("it does not say").contains(NodeRule.OtherNodesOutdated);
-        scene.says(a -> a.version("es-data-0", "8.19.21"));
+        scene.answers(a -> a.version("es-data-0", null));
+        assertThat(scene.blockedBy("es-master-2")).as("the version is unknown").contains(NodeRule.OtherNodesOutdated);
+        scene.answers(a -> a.version("es-data-0", "8.19.21"));
         assertThat(scene.replaced()).containsExactly("es-master-2");
     }
 
@@ -83,7 +83,7 @@ class RestartRulesTest {
                         NodeRule.StatefulSetOutdated,
                         "its controller has seen nothing",
                         s -> s.statefulSets(set -> set.setStatus(null))),
-                change(NodeRule.MaxUnavailableReached, "another node is away", s -> s.current("es-data-0")
+                change(NodeRule.MaxUnavailableReached, "another node is down", s -> s.current("es-data-0")
                         .away("es-data-0")),
                 change(
                         NodeRule.MaxUnavailableReached,
@@ -92,39 +92,38 @@ class RestartRulesTest {
                 change(
                         NodeRule.MaxUnavailableReached,
                         "another node is not in the cluster",
-                        s -> s.says(a -> a.without("es-master-1"))),
+                        s -> s.answers(a -> a.without("es-master-1"))),
                 change(
                         NodeRule.MaxUnavailableReached,
-                        "another node is just going",
+                        "another node is terminating",
                         s -> s.pod("es-data-0", p -> p.ready().leaving())),
-                change(
-                        NodeRule.MaxUnavailableReached,
-                        "what is known of another node is of the pod before",
-                        s -> s.current("es-data-0").says(a -> a.inPod("es-data-0", "uid-of-the-pod-before"))),
-                change(NodeRule.MaxUnavailableReached, "another node's pod is newer than what is known", s -> s.current(
+                change(NodeRule.MaxUnavailableReached, "another node is listed with its previous pod", s -> s.current(
+                                "es-data-0")
+                        .answers(a -> a.inPod("es-data-0", "uid-of-the-pod-before"))),
+                change(NodeRule.MaxUnavailableReached, "another node's pod is newer than the facts", s -> s.current(
                                 "es-data-0")
                         .pod("es-data-0", p -> p.createdAt("2026-05-01T12:00:00Z")
                                 .ready())),
                 change(
                         NodeRule.ShardsRecovering,
                         "a shard moves away",
-                        s -> s.says(a -> a.shards("logs/0: es-data-2>es-data-0 es-data-1"))),
+                        s -> s.answers(a -> a.shards("logs/0: es-data-2>es-data-0 es-data-1"))),
                 change(
                         NodeRule.ShardsRecovering,
                         "a shard moves to it",
-                        s -> s.says(a -> a.shards("logs/0: es-data-0>es-data-2 es-data-1"))),
+                        s -> s.answers(a -> a.shards("logs/0: es-data-0>es-data-2 es-data-1"))),
                 change(
                         NodeRule.OnlyCopyOfShard,
                         "it holds the only copy",
-                        s -> s.says(a -> a.shards("logs/0: es-data-2"))),
+                        s -> s.answers(a -> a.shards("logs/0: es-data-2"))),
                 change(
                         NodeRule.OnlyCopyOfShard,
                         "the other copy moves",
-                        s -> s.says(a -> a.shards("logs/0: es-data-2 es-data-0>es-data-1"))),
+                        s -> s.answers(a -> a.shards("logs/0: es-data-2 es-data-0>es-data-1"))),
                 change(
                         NodeRule.OnlyCopyOfShard,
                         "its only copy, whose replicas could expand",
-                        s -> s.says(a -> a.shards("logs/0: es-data-2").autoExpands("logs"))));
+                        s -> s.answers(a -> a.shards("logs/0: es-data-2").autoExpands("logs"))));
     }
 
     private static Arguments change(NodeRule rule, String name, Consumer<Scene> change) {
@@ -136,18 +135,18 @@ class RestartRulesTest {
     void nodeIsNotRestarted(NodeRule rule, String name, Consumer<Scene> change) {
         Scene scene = scene();
         change.accept(scene);
-        assertThat(scene.holds("es-data-2")).contains(rule);
+        assertThat(scene.blockedBy("es-data-2")).contains(rule);
         assertThat(scene.replaced()).doesNotContain("es-data-2");
     }
 
     @Test
-    void wayOutOfReplicasZeroIsNamedAndMayBeTaken() {
-        Scene scene = scene().says(a -> a.shards("logs/0: es-data-2"));
+    void onlyCopyMessageNamesTheSolutionsAndTheRuleCanBeIgnored() {
+        Scene scene = scene().answers(a -> a.shards("logs/0: es-data-2"));
         assertThat(scene.node("es-data-2").message())
                 .contains("logs[0]")
                 .contains("index.number_of_replicas")
                 .contains("update.ignoreRules: [OnlyCopyOfShard]");
-        assertThat(scene().says(a -> a.shards("logs/0: es-data-2").autoExpands("logs"))
+        assertThat(scene().answers(a -> a.shards("logs/0: es-data-2").autoExpands("logs"))
                         .node("es-data-2")
                         .message())
                 .doesNotContain("number_of_replicas");
@@ -156,8 +155,8 @@ class RestartRulesTest {
     }
 
     @Test
-    void singleDataNodeIsRestartedThoughNothingTakesOver() {
-        Scene scene = Scene.running("all 1 master,data").changed().says(a -> a.shards("logs/0: es-all-0"));
+    void onlyDataNodeIsRestarted() {
+        Scene scene = Scene.running("all 1 master,data").changed().answers(a -> a.shards("logs/0: es-all-0"));
         assertThat(scene.replaced()).containsExactly("es-all-0");
     }
 
@@ -166,23 +165,23 @@ class RestartRulesTest {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .changed()
                 .wantsWith("update: {maxUnavailable: 4}")
-                .says(a -> a.shards("a/0: es-data-3 es-data-2", "b/0: es-data-1 es-data-0"));
+                .answers(a -> a.shards("a/0: es-data-3 es-data-2", "b/0: es-data-1 es-data-0"));
         assertThat(scene.replaced()).containsExactlyInAnyOrder("es-data-3", "es-data-1");
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.OnlyCopyOfShard);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.OnlyCopyOfShard);
     }
 
     private static Scene threeCopies() {
         return Scene.running(MASTERS, "data 4 data")
                 .changed()
                 .wantsWith("update: {maxUnavailable: 4}")
-                .says(a -> a.shards("a/0: es-data-3 es-data-2 es-data-0", "b/0: es-data-1 es-data-0"));
+                .answers(a -> a.shards("a/0: es-data-3 es-data-2 es-data-0", "b/0: es-data-1 es-data-0"));
     }
 
-    /** A third copy that serves is no reason to lose two: what was written meanwhile would be in one place. */
+    /** Even with three copies, only one may be down. Otherwise new writes would exist in only one copy. */
     @Test
     void twoOfThreeHoldersOfAShardNeverRestartTogether() {
         assertThat(threeCopies().replaced()).containsExactlyInAnyOrder("es-data-3", "es-data-1");
-        assertThat(threeCopies().holds("es-data-2")).contains(NodeRule.SharesShardWithDownNode);
+        assertThat(threeCopies().blockedBy("es-data-2")).contains(NodeRule.SharesShardWithDownNode);
         assertThat(threeCopies().node("es-data-2").message())
                 .contains("es-data-3")
                 .contains("a[0]");
@@ -210,9 +209,9 @@ class RestartRulesTest {
                 .wantsWith("update: {maxUnavailable: 2, ignoreRules: [ClusterNotHealthy]}")
                 .current("es-data-2")
                 .away("es-data-2")
-                .says(a -> a.shards(shards));
+                .answers(a -> a.shards(shards));
         if (waits) {
-            assertThat(scene.holds("es-data-3")).contains(NodeRule.SharesShardWithDownNode);
+            assertThat(scene.blockedBy("es-data-3")).contains(NodeRule.SharesShardWithDownNode);
             assertThat(scene.node("es-data-3").message()).contains("waits for es-data-2");
         }
         assertThat(scene.replaced().contains("es-data-3")).isEqualTo(!waits);
@@ -220,33 +219,33 @@ class RestartRulesTest {
 
     /** A node that never was a member holds no shard. */
     @Test
-    void nodeThatNeverJoinedIsNoHolder() {
+    void nodeThatNeverJoinedHoldsNoShard() {
         Scene scene = Scene.running(MASTERS, "data 4 data")
                 .changed()
                 .wantsWith("update: {maxUnavailable: 2}")
                 .unlabelled("es-data-2")
                 .away("es-data-2")
-                .says(a -> a.shards("a/0: es-data-3 es-data-0 es-data-1 -"));
+                .answers(a -> a.shards("a/0: es-data-3 es-data-0 es-data-1 -"));
         assertThat(scene.replaced()).contains("es-data-3");
     }
 
-    /** A node that leaves may be away just as well. */
+    /** A node that must be removed can also be down. */
     @Test
-    void nodeThatIsToBeRemovedAndIsDownMayBeAHolder() {
+    void leavingNodeThatIsDownMayHoldAShard() {
         Scene scene = Scene.running(MASTERS, "data 3 data", "old 1 data")
                 .wants(MASTERS, "data 3 data")
                 .changed()
                 .away("es-old-0")
-                .says(a -> a.shards("a/0: es-data-2 es-data-0 es-data-1 -"));
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.SharesShardWithDownNode);
+                .answers(a -> a.shards("a/0: es-data-2 es-data-0 es-data-1 -"));
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.SharesShardWithDownNode);
         assertThat(scene.node("es-data-2").message()).contains("waits for es-old-0");
     }
 
     @Test
-    void neverAWholeTier() {
+    void neverRestartsAWholeTier() {
         Scene scene = Scene.running(MASTERS, "data 2 data,ingest").changed().wantsWith("update: {maxUnavailable: 4}");
         assertThat(scene.replaced()).containsExactly("es-data-1");
-        assertThat(scene.holds("es-data-0")).contains(NodeRule.LastNodeOfRole);
+        assertThat(scene.blockedBy("es-data-0")).contains(NodeRule.LastNodeOfRole);
     }
 
     @Test
@@ -262,9 +261,9 @@ class RestartRulesTest {
     }
 
     @Test
-    void nodeThatIsDownItselfDoesNotHoldItselfUp() {
+    void nodeThatIsDownDoesNotBlockItsOwnRestart() {
         Scene scene = scene().pod("es-data-2", Pods::running)
-                .says(a -> a.without("es-data-2").shards("logs/0: es-data-0 es-data-1"));
+                .answers(a -> a.without("es-data-2").shards("logs/0: es-data-0 es-data-1"));
         assertThat(scene.replaced()).containsExactly("es-data-2");
     }
 
@@ -282,25 +281,25 @@ class RestartRulesTest {
     @Test
     void oneZoneAfterTheOther() {
         assertThat(zones().replaced()).containsExactlyInAnyOrder("es-data-2", "es-data-0");
-        assertThat(zones().holds("es-data-3")).contains(NodeRule.NodeDownInOtherZone);
+        assertThat(zones().blockedBy("es-data-3")).contains(NodeRule.NodeDownInOtherZone);
         Scene second = zones().current("es-data-0", "es-data-2");
         assertThat(second.replaced()).containsExactlyInAnyOrder("es-data-3", "es-data-1");
     }
 
-    /** It has nothing left to restart, and its zone is without it all the same. */
+    /** The first zone has no outdated node, but one of its nodes has not joined again yet. */
     @Test
-    void nextZoneWaitsForTheNodeThatWasJustMadeAnew() {
+    void nextZoneWaitsForTheNodeThatWasJustRestarted() {
         Scene scene = zones().current("es-data-0", "es-data-2")
                 .pod("es-data-0", Pods::running)
-                .says(a -> a.without("es-data-0"));
-        assertThat(scene.holds("es-data-3")).contains(NodeRule.NodeDownInOtherZone);
+                .answers(a -> a.without("es-data-0"));
+        assertThat(scene.blockedBy("es-data-3")).contains(NodeRule.NodeDownInOtherZone);
         assertThat(scene.replaced()).isEmpty();
     }
 
     @Test
     void nextZoneWaitsForANodeOfUnknownZone() {
         Scene scene = zones().current("es-data-0", "es-data-2").away("es-data-0");
-        assertThat(scene.holds("es-data-3")).contains(NodeRule.NodeDownInOtherZone);
+        assertThat(scene.blockedBy("es-data-3")).contains(NodeRule.NodeDownInOtherZone);
     }
 
     @Test
@@ -311,13 +310,13 @@ class RestartRulesTest {
 
     @Test
     void restartIsRegisteredBeforeItHappens() {
-        Scene scene = scene().says(Answer::shutdowns);
-        assertThat(scene.holds("es-data-2")).contains(NodeRule.RestartNotRegistered);
+        Scene scene = scene().answers(Answer::shutdowns);
+        assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.RestartNotRegistered);
         assertThat(scene.replaced()).isEmpty();
         assertThat(scene.steps())
-                .as("only the one whose turn it is")
+                .as("only the next node is registered")
                 .containsExactly(new RegisterRestart("id-es-data-2", REASON));
-        Scene registered = scene().says(a -> a.shutdowns(ours("es-data-2")));
+        Scene registered = scene().answers(a -> a.shutdowns(ours("es-data-2")));
         assertThat(registered.replaced()).containsExactly("es-data-2");
         assertThat(registered.steps()).isEmpty();
     }
@@ -327,20 +326,20 @@ class RestartRulesTest {
     }
 
     @Test
-    void recordOfAnotherNodeOrOfOthersIsNoRegistration() {
+    void registrationOfAnotherNodeClientOrTypeDoesNotCount() {
         for (Entry entry : List.of(
                 ours("es-data-0"),
                 new Entry("id-es-data-2", "restart", "maintenance"),
                 new Entry("id-es-data-2", "remove", REASON))) {
-            assertThat(scene().says(a -> a.shutdowns(entry)).holds("es-data-2"))
+            assertThat(scene().answers(a -> a.shutdowns(entry)).blockedBy("es-data-2"))
                     .contains(NodeRule.RestartNotRegistered);
         }
     }
 
-    /** A node that runs and never joined (a mistake in its settings) has no id: the way back would be closed for ever. */
+    /** A node that never joined (because of a wrong setting) has no id. To require one would block the correction. */
     @Test
     void nodeThatNeverJoinedNeedsNoRegistration() {
-        Scene scene = scene().pod("es-data-2", Pods::running).says(a -> a.without("es-data-2")
+        Scene scene = scene().pod("es-data-2", Pods::running).answers(a -> a.without("es-data-2")
                 .shards("logs/0: es-data-0 es-data-1")
                 .shutdowns());
         assertThat(scene.replaced()).containsExactly("es-data-2");
@@ -350,62 +349,69 @@ class RestartRulesTest {
         return Stream.of(
                 left("its node is back", s -> {}),
                 left("its node is to be removed", s -> s.wants(MASTERS, "data 2 data")
-                        .says(a -> a.setting("enable", "none").shards("x/0: es-data-2 es-data-0"))),
+                        .answers(a -> a.setting("enable", "none").shards("x/0: es-data-2 es-data-0"))),
                 left("its node is not the next one", s -> s.changed().pod("es-data-0", Pods::running)),
                 left(
-                        "its node is unknown and nobody is missing",
-                        s -> s.says(a -> a.shutdowns(new Entry("id-of-nobody", "restart", REASON)))));
+                        "its node is unknown and no node is missing",
+                        s -> s.answers(a -> a.shutdowns(new Entry("id-of-nobody", "restart", REASON)))));
     }
 
     private static Arguments left(String name, Consumer<Scene> change) {
         return Arguments.of(name, change);
     }
 
-    /** #400: a setting for the restart was left behind when the operator died. Spec reverted after registration. */
+    /**
+     * #400: a setting for the restart remained after a crash of the operator. Here, the spec is reverted after the
+     * registration.
+     */
     @ParameterizedTest(name = "{0}")
     @MethodSource("leftBehind")
-    void registrationIsTakenBackWhen_opensearch400(String name, Consumer<Scene> change) {
-        Scene scene = Scene.running(MASTERS, "data 3 data").says(a -> a.shutdowns(ours("es-data-2")));
+    void registrationIsRemovedWhen_opensearch400(String name, Consumer<Scene> change) {
+        Scene scene = Scene.running(MASTERS, "data 3 data").answers(a -> a.shutdowns(ours("es-data-2")));
         change.accept(scene);
         assertThat(scene.steps()).filteredOn(ForgetShutdown.class::isInstance).hasSize(1);
     }
 
     static Stream<Arguments> stays() {
         return Stream.of(
-                left("its pod is going", s -> s.pod("es-data-2", p -> p.ready().leaving())),
-                left("its node is coming back", s -> s.pod("es-data-2", Pods::running)),
-                left("its node is away", s -> s.away("es-data-2")),
                 left(
-                        "others made it",
-                        s -> s.says(a -> a.shutdowns(new Entry("id-es-data-2", "restart", "maintenance")))),
-                left("it is no restart", s -> s.says(a -> a.shutdowns(new Entry("id-es-data-2", "remove", REASON)))),
-                left("the server has no such thing", s -> s.says(a -> a.detailsAge(null))));
+                        "its pod is terminating",
+                        s -> s.pod("es-data-2", p -> p.ready().leaving())),
+                left("its node is coming back", s -> s.pod("es-data-2", Pods::running)),
+                left("its node is down", s -> s.away("es-data-2")),
+                left(
+                        "another client created it",
+                        s -> s.answers(a -> a.shutdowns(new Entry("id-es-data-2", "restart", "maintenance")))),
+                left(
+                        "its type is not restart",
+                        s -> s.answers(a -> a.shutdowns(new Entry("id-es-data-2", "remove", REASON)))),
+                left("the registrations were not read", s -> s.answers(a -> a.detailsAge(null))));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("stays")
     void registrationStaysWhen(String name, Consumer<Scene> change) {
-        Scene scene = Scene.running(MASTERS, "data 3 data").says(a -> a.shutdowns(ours("es-data-2")));
+        Scene scene = Scene.running(MASTERS, "data 3 data").answers(a -> a.shutdowns(ours("es-data-2")));
         change.accept(scene);
         assertThat(scene.steps()).isEmpty();
     }
 
     @Test
-    void podThatNeverRanIsMadeAnewWhateverTheHealth() {
+    void podThatNeverRanIsReplacedAtAnyHealth() {
         Scene scene = scene().pod("es-data-0", p -> p.unschedulable("no host fits"))
-                .says(a -> a.without("es-data-0").shards("logs/0: -"));
+                .answers(a -> a.without("es-data-0").shards("logs/0: -"));
         assertThat(scene.replaced()).containsExactly("es-data-0");
         assertThat(scene.behind("data").replaced()).isEmpty();
     }
 
-    /** Between two crashes nothing runs in it, whatever Elasticsearch still says. */
+    /** Nothing runs in the pod between two crashes, even if Elasticsearch still lists the node. */
     @Test
-    void podThatWaitsToCrashAgainIsMadeAnewWhateverTheHealth() {
+    void podInCrashLoopBackOffIsReplacedAtAnyHealth() {
         Scene scene = scene().pod("es-data-0", p -> p.waiting("CrashLoopBackOff", "back-off", 4, "unknown setting"))
-                .says(a -> a.shards("logs/0: es-data-0"));
+                .answers(a -> a.shards("logs/0: es-data-0"));
         assertThat(scene.replaced()).containsExactly("es-data-0");
         assertThat(scene.behind("data").replaced())
-                .as("it would come back as it was")
+                .as("the new pod would have the old template")
                 .isEmpty();
     }
 
@@ -422,16 +428,17 @@ class RestartRulesTest {
     }
 
     @Test
-    void podThatHasJustEndedIsMadeAnewOnlyWhenItIsNoMember() {
+    void podThatHasJustEndedIsReplacedOnlyIfItIsNotAMember() {
         Scene scene = scene().pod("es-data-0", p -> p.ended(1, "Error", "unknown setting"))
-                .says(a -> a.shards("logs/0: es-data-0"));
+                .answers(a -> a.shards("logs/0: es-data-0"));
         assertThat(scene.replaced()).isEmpty();
-        assertThat(scene.says(a -> a.without("es-data-0").shards("logs/0: -")).replaced())
+        assertThat(scene.answers(a -> a.without("es-data-0").shards("logs/0: -"))
+                        .replaced())
                 .containsExactly("es-data-0");
     }
 
     @Test
-    void nodeThatGoesAlreadyIsSaidToGo() {
+    void terminatingPodKeepsTheIntentRestart() {
         Scene scene = scene().pod("es-data-2", p -> p.ready().leaving());
         assertThat(scene.node("es-data-2").intent()).isEqualTo(Intent.Restart);
         assertThat(scene.replaced()).isEmpty();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Running nodes are asked first; one that does not take a change up in time is made anew like any other. */
+/** Running nodes first try to reload a change. A node that does not reload it in time gets a normal restart. */
 class SecureSettingsReloadTest {
     private static final SecureSettingsChange JUST_NOW = new SecureSettingsChange(3, Fixtures.NOW.minusSeconds(1));
     private static final SecureSettingsChange EARLIER =
@@ -29,18 +29,18 @@ class SecureSettingsReloadTest {
 
     private static Scene scene(SecureSettingsChange change) {
         return Scene.running("master 3 master", "data 2 data")
-                .says(a -> a.shards("x/0: es-data-0 es-data-1"))
+                .answers(a -> a.shards("x/0: es-data-0 es-data-1"))
                 .world(w -> w.change(change));
     }
 
     private static Scene marked(Scene scene, String node, String mark) {
-        return scene.world(w -> w.see().pods().stream()
+        return scene.world(w -> w.observe().pods().stream()
                 .filter(p -> p.getMetadata().getName().equals(node))
                 .forEach(p -> p.getMetadata().getAnnotations().put(Labels.LOADED_CHANGE, mark)));
     }
 
     @Test
-    void nobodyIsRestartedWhileThereIsTime() {
+    void noNodeRestartsDuringTheGracePeriod() {
         Scene scene = scene(JUST_NOW);
         assertThat(scene.plan().nodes()).hasSize(5).allSatisfy(n -> {
             assertThat(n.intent()).isEqualTo(Intent.Keep);
@@ -49,7 +49,7 @@ class SecureSettingsReloadTest {
     }
 
     @Test
-    void nodeThatDidNotInTimeIsMadeAnewByTheRulesOfEveryRestart() {
+    void nodeThatDidNotReloadInTimeGetsANormalRestart() {
         Scene scene = scene(EARLIER);
         for (String node : List.of("es-master-0", "es-master-1", "es-master-2", "es-data-0")) {
             marked(scene, node, EARLIER.mark());
@@ -69,20 +69,21 @@ class SecureSettingsReloadTest {
 
     @ParameterizedTest(name = "mark {0}")
     @CsvSource({"2.1777636500", "3.1", "3", "x", "''"})
-    void markOfAnotherChangeIsNoProof(String mark) {
+    void markOfAnotherChangeDoesNotCount(String mark) {
         assertThat(marked(scene(EARLIER), "es-data-1", mark).node("es-data-1").intent())
                 .isEqualTo(Intent.Restart);
     }
 
     @Test
-    void podThatWasMadeWellAfterTheChangeHasIt() {
-        assertThat(made(SecureSettingsReload.MARGIN.plusSeconds(1)).intent()).isEqualTo(Intent.Keep);
-        assertThat(made(SecureSettingsReload.MARGIN).intent())
+    void podCreatedWellAfterTheChangeNeedsNoRestart() {
+        assertThat(podCreatedAfter(SecureSettingsReload.MARGIN.plusSeconds(1)).intent())
+                .isEqualTo(Intent.Keep);
+        assertThat(podCreatedAfter(SecureSettingsReload.MARGIN).intent())
                 .as("clocks may differ")
                 .isEqualTo(Intent.Restart);
     }
 
-    private static NodePlan made(Duration after) {
+    private static NodePlan podCreatedAfter(Duration after) {
         return scene(EARLIER)
                 .pod("es-data-1", p -> p.createdAt(EARLIER.at().plus(after).toString())
                         .ready())
@@ -102,13 +103,13 @@ class SecureSettingsReloadTest {
     @Test
     void nodeBesideABrokenHelperReloadsThemToo() {
         Scene scene = scene(JUST_NOW).pod("es-data-1", Pods::readyBesideBrokenHelper);
-        assertThat(SecureSettingsReload.waiting(scene.see(), scene.plan()))
+        assertThat(SecureSettingsReload.waiting(scene.observe(), scene.plan()))
                 .extracting(pod -> pod.getMetadata().getName())
                 .contains("es-data-0", "es-data-1");
     }
 
     @Test
-    void membersThatNothingElseHappensWithAreAsked() {
+    void onlyMembersWithoutOtherChangesReload() {
         Instant before = EARLIER.at().minusSeconds(3600);
         World world = World.settledWithout(Fixtures.formed(Fixtures.cluster()), "es-data-0")
                 .change(JUST_NOW)
@@ -116,18 +117,18 @@ class SecureSettingsReloadTest {
                         .createdAt(before.toString())
                         .running()
                         .build());
-        world.see()
+        world.observe()
                 .pods()
                 .getFirst()
                 .getMetadata()
-                .setAnnotations(marks(world.see().pods().getFirst()));
+                .setAnnotations(marks(world.observe().pods().getFirst()));
         assertThat(names(world)).containsExactlyInAnyOrder("es-master-1", "es-master-2", "es-data-1");
         assertThat(SecureSettingsReload.waiting(
-                        World.settled(Fixtures.formed(Fixtures.cluster())).see(), plan(world)))
+                        World.settled(Fixtures.formed(Fixtures.cluster())).observe(), plan(world)))
                 .as("without a change")
                 .isEmpty();
         assertThat(SecureSettingsReload.waiting(
-                        world.see(), plan(world, new Problem(ConditionReason.InvalidSpec, "x"))))
+                        world.observe(), plan(world, new Problem(ConditionReason.InvalidSpec, "x"))))
                 .isEmpty();
     }
 
@@ -138,13 +139,13 @@ class SecureSettingsReloadTest {
     }
 
     private static List<String> names(World world) {
-        return SecureSettingsReload.waiting(world.see(), plan(world)).stream()
+        return SecureSettingsReload.waiting(world.observe(), plan(world)).stream()
                 .map(p -> p.getMetadata().getName())
                 .toList();
     }
 
     private static Plan plan(World world, Problem... problems) {
         return Planner.plan(
-                Fixtures.formed(Fixtures.cluster()), world.see(), List.of(problems), Fixtures.NOW, Set.of());
+                Fixtures.formed(Fixtures.cluster()), world.observe(), List.of(problems), Fixtures.NOW, Set.of());
     }
 }

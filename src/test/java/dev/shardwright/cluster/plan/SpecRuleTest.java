@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each rule of the spec, with the words that a user reads. */
+/** Each validation rule of the spec, with its message. */
 class SpecRuleTest {
     private static ElasticCluster scaling(String roles, String minAndMore) {
         return Fixtures.cluster(Fixtures.SPEC + """
@@ -34,7 +34,7 @@ class SpecRuleTest {
     }
 
     @Test
-    void soundAutoscalingIsFine() {
+    void validAutoscalingIsAccepted() {
         assertThat(check(scaling("data", "1, maxReplicas: 5, maxStorage: 1Gi, scaleUpCooldown: 1h30m")))
                 .isEmpty();
         assertThat(check(scaling("master, data", "2, maxReplicas: 2"))).isEmpty();
@@ -120,7 +120,7 @@ class SpecRuleTest {
 
     @ParameterizedTest(name = "running {0}, wanted {1}")
     @CsvSource({"8.19.21, 8.19.4, cannot go back", "7.17.29, 9.2.0, upgrade to 8.19 first"})
-    void refusesWhatTheRunningVersionCannotBecome(String running, String wanted, String message) {
+    void refusesUnsupportedVersionChanges(String running, String wanted, String message) {
         ElasticCluster cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", wanted));
         Fixtures.withStatus(
                 cluster, Fixtures.UUID, new BootstrapStatus(BootstrapStatus.State.Complete, List.of(), null));
@@ -132,21 +132,22 @@ class SpecRuleTest {
                 .contains(message));
     }
 
-    /** Correcting it restarts the nodes, so that waits for the next change of the pool. */
+    /** A correction restarts the nodes, so it is required only with the next change of the pool. */
     @Test
     void podTemplateThatAnEarlierOperatorAcceptedIsRefusedOnlyWithAChange() {
         String field =
                 "podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name: ELASTIC_PASSWORD, value: x}]}]}}\n";
         ElasticCluster running = Fixtures.formed(Fixtures.clusterOfPool(field));
         World world = World.settled(running);
-        assertThat(SpecRule.check(running, world.see())).isEmpty();
-        assertThat(SpecRule.check(Fixtures.formed(Fixtures.clusterOfPool(field + "config: {a.b: c}\n")), world.see()))
+        assertThat(SpecRule.check(running, world.observe())).isEmpty();
+        assertThat(SpecRule.check(
+                        Fixtures.formed(Fixtures.clusterOfPool(field + "config: {a.b: c}\n")), world.observe()))
                 .singleElement()
                 .satisfies(p -> assertThat(p.message()).contains("ELASTIC_PASSWORD"));
     }
 
     @Test
-    void malformedPodTemplateSaysWhere() {
+    void malformedPodTemplateIsReportedWithItsPath() {
         ElasticCluster cluster = Fixtures.clusterOfPool("podTemplate: {spec: {containers: a}}");
         assertThat(check(cluster)).singleElement().satisfies(p -> {
             assertThat(p.reason()).isEqualTo(ConditionReason.InvalidPodTemplate);
@@ -176,14 +177,15 @@ class SpecRuleTest {
                 """;
         ElasticCluster running = Fixtures.formed(Fixtures.clusterOfPool(fields));
         World world = World.settled(running);
-        assertThat(SpecRule.check(running, world.see())).isEmpty();
-        assertThat(SpecRule.check(Fixtures.formed(Fixtures.clusterOfPool(fields + "config: {a.b: c}\n")), world.see()))
+        assertThat(SpecRule.check(running, world.observe())).isEmpty();
+        assertThat(SpecRule.check(
+                        Fixtures.formed(Fixtures.clusterOfPool(fields + "config: {a.b: c}\n")), world.observe()))
                 .singleElement()
                 .satisfies(p -> assertThat(p.message()).contains("too much"));
     }
 
     @Test
-    void everythingThatIsWrongIsSaidAtOnce() {
+    void allProblemsAreReportedTogether() {
         ElasticCluster cluster = Fixtures.clusterOfPool("heap: 3Gi\nconfig: {node.name: x, path.data: /x}");
         assertThat(check(cluster)).hasSize(3);
     }
@@ -198,7 +200,7 @@ class SpecRuleTest {
     void missingSecretsAreNamedWithTheirField(String spec, String field) {
         ElasticCluster cluster = Fixtures.clusterWith(spec);
         for (World world : List.of(new World(cluster), new World(cluster).secret("s", Optional.empty()))) {
-            assertThat(SpecRule.check(cluster, world.see())).singleElement().satisfies(p -> {
+            assertThat(SpecRule.check(cluster, world.observe())).singleElement().satisfies(p -> {
                 assertThat(p.reason()).isEqualTo(ConditionReason.SecretMissing);
                 assertThat(p.message()).startsWith(field + ": there is no Secret s in this namespace");
             });
@@ -217,7 +219,7 @@ class SpecRuleTest {
         Secret secret = new SecretBuilder().withData(Map.of(key, "eA==")).build();
         assertThat(SpecRule.check(
                         cluster,
-                        new World(cluster).secret("s", Optional.of(secret)).see()))
+                        new World(cluster).secret("s", Optional.of(secret)).observe()))
                 .singleElement()
                 .satisfies(p -> {
                     assertThat(p.reason()).isEqualTo(ConditionReason.SecretMissing);
@@ -228,7 +230,7 @@ class SpecRuleTest {
     private static final String MASTERS = "master 3 master";
     private static final String DATA = "data 2 data";
 
-    /** A pool whose StatefulSet was made for these roles, and whose spec has others. */
+    /** A pool whose StatefulSet has the roles {@code before} and whose spec has the roles {@code after}. */
     private static Scene roles(String before, String after) {
         return Scene.running(MASTERS, DATA, "some 2 " + before)
                 .wants(MASTERS, DATA, "some 2 " + after)
@@ -256,7 +258,7 @@ class SpecRuleTest {
                     .contains(words)
                     .contains("Add a pool with the new roles");
         });
-        assertThat(scene.holds("es-some-1")).contains(NodeRule.Stalled);
+        assertThat(scene.blockedBy("es-some-1")).contains(NodeRule.Stalled);
         assertThat(scene.replaced()).isEmpty();
         assertThat(scene.steps()).isEmpty();
     }
@@ -277,7 +279,7 @@ class SpecRuleTest {
         assertThat(roles(before, after).plan().problems()).isEmpty();
     }
 
-    /** An unknown is a no, and going back is always possible. */
+    /** If the earlier roles are unknown, the change is refused. The user can always revert the spec. */
     @Test
     void withoutTheRecordOfItsRolesAPoolDoesNotBecomeVotingOnly() {
         Scene scene = roles("master,voting_only", "master,voting_only,ingest").statefulSets(set -> set.getSpec()
@@ -298,7 +300,9 @@ class SpecRuleTest {
     @Test
     void poolThatNeverRanMayGetAnyRoles() {
         Scene scene = roles("data", "ingest").unlabelled("es-some-0");
-        assertThat(scene.plan().problems()).as("one of them was").hasSize(1);
+        assertThat(scene.plan().problems())
+                .as("one of the nodes has been a member")
+                .hasSize(1);
         assertThat(scene.unlabelled("es-some-1").plan().problems()).isEmpty();
         assertThat(roles("data", "ingest")
                         .withoutClaim("es-some-0")
@@ -309,7 +313,7 @@ class SpecRuleTest {
     }
 
     @Test
-    void poolThatTheSpecDropsKeepsNoSpecFromWork() {
+    void droppedPoolIsNotAProblem() {
         assertThat(Scene.running(MASTERS, DATA, "old 2 master,data")
                         .wants(MASTERS, DATA)
                         .plan()
@@ -318,6 +322,6 @@ class SpecRuleTest {
     }
 
     private static List<Problem> check(ElasticCluster cluster) {
-        return SpecRule.check(cluster, new World(cluster).see());
+        return SpecRule.check(cluster, new World(cluster).observe());
     }
 }

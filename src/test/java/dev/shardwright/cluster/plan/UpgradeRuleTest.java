@@ -21,17 +21,17 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Before the first node is upgraded to another major version. */
+/** The checks before the first node is upgraded to another major version. */
 class UpgradeRuleTest {
     private static final Index ANCIENT = new Index("ancient", 7172999, false, false, true);
     private static final Instant NOW = Fixtures.NOW;
 
-    /** A cluster that runs 8.19.21, and what its spec requires now. */
+    /** The plan for a cluster that runs 8.19.21 and whose spec has the given version. */
     private static Plan plan(String wanted, String more, Optional<UpgradeReading> reading) {
         ElasticCluster running = Fixtures.formed(Fixtures.cluster());
         World world = World.settled(running).upgrade(reading);
         ElasticCluster changed = Fixtures.formed(Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", wanted) + more));
-        return Planner.plan(changed, world.see(), NOW);
+        return Planner.plan(changed, world.observe(), NOW);
     }
 
     private static Plan plan(UpgradeFacts facts) {
@@ -45,7 +45,7 @@ class UpgradeRuleTest {
         return plan.problems().getFirst().message();
     }
 
-    private static void waits(Plan plan) {
+    private static void assertWaits(Plan plan) {
         assertThat(plan.mayAct()).isFalse();
         assertThat(plan.problems()).extracting(Problem::reason).containsExactly(ConditionReason.CheckingUpgrade);
     }
@@ -59,7 +59,7 @@ class UpgradeRuleTest {
     }
 
     @Test
-    void anOldIndexHoldsItAndTheMessageSaysTheWayOut() {
+    void oldIndexBlocksTheUpgradeAndTheMessageNamesSolutions() {
         assertThat(obstacle(plan(Fixtures.upgradeFacts(ANCIENT))))
                 .contains(
                         "cannot run Elasticsearch 9.5.3",
@@ -72,27 +72,27 @@ class UpgradeRuleTest {
 
     @Test
     void withoutAnAnswerItWaits() {
-        waits(plan("9.5.3", "", Optional.empty()));
-        waits(plan(
+        assertWaits(plan("9.5.3", "", Optional.empty()));
+        assertWaits(plan(
                 "9.5.3",
                 "",
                 Optional.of(Fixtures.read(NOW.minus(UpgradeRule.FRESH).minusSeconds(1), Fixtures.upgradeFacts()))));
-        waits(plan("9.5.3", "", Optional.of(failing(Duration.ofSeconds(30)))));
+        assertWaits(plan("9.5.3", "", Optional.of(failing(Duration.ofSeconds(30)))));
     }
 
     @Test
-    void aFailureThatStaysIsAProblemWithAWayOut() {
+    void persistentFailureIsAProblemAndTheMessageNamesASolution() {
         assertThat(obstacle(plan("9.5.3", "", Optional.of(failing(Duration.ofMinutes(2))))))
                 .contains("it is not known", "es answered with status 500.", "update.ignoreRules: [UpgradeBlocked]");
     }
 
-    /** Its nodes start only after the upgrade may start, so that waiting does not help. */
+    /** Its nodes cannot start until the upgrade is allowed, so waiting does not help. */
     @Test
-    void hibernatedClusterGetsAnotherWayOut() {
+    void hibernatedClusterGetsADifferentSolution() {
         ElasticCluster changed = Fixtures.formed(Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "9.5.3")));
         World world = new World(Fixtures.formed(Fixtures.cluster())).statefulSets();
         world.claims(Optional.of(Fixtures.UUID)).upgrade(Optional.of(failing(Duration.ofMinutes(2))));
-        assertThat(obstacle(Planner.plan(changed, world.see(), NOW)))
+        assertThat(obstacle(Planner.plan(changed, world.observe(), NOW)))
                 .contains("Set spec.version back to 8.19.21, start the nodes (spec.hibernate: false), and then upgrade")
                 .doesNotContain("tries again");
     }
@@ -110,7 +110,7 @@ class UpgradeRuleTest {
         World world = World.settled(Fixtures.formed(Fixtures.cluster()))
                 .upgrade(Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts(ANCIENT))));
         String larger = Fixtures.SPEC.replace("8.19.21", "9.5.3").replace("1Gi", "2Gi");
-        Plan plan = Planner.plan(Fixtures.formed(Fixtures.cluster(larger)), world.see(), NOW);
+        Plan plan = Planner.plan(Fixtures.formed(Fixtures.cluster(larger)), world.observe(), NOW);
         assertThat(plan.mayAct()).isFalse();
         assertThat(plan.actions()).hasSize(5).allMatch(KubernetesAction.UpdateClaim.class::isInstance);
     }
@@ -138,22 +138,22 @@ class UpgradeRuleTest {
         assertThat(plan("8.19.21", "", Optional.empty()).mayAct()).isTrue();
     }
 
-    /** The way back is open at any time, and the way forward, too: a half-upgraded cluster must not stay so. */
+    /** A started upgrade is never blocked, because a cluster must not stay half upgraded. */
     @Test
-    void anUpgradeThatHasBegunIsNotHeld() {
+    void startedUpgradeIsNotBlocked() {
         ElasticCluster old = Fixtures.formed(Fixtures.cluster());
         ElasticCluster wanted = Fixtures.formed(Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "9.5.3")));
         World world = World.settled(old).upgrade(Optional.empty());
-        waits(Planner.plan(wanted, world.see(), NOW));
+        assertWaits(Planner.plan(wanted, world.observe(), NOW));
         world.statefulSet(wanted, wanted.getSpec().nodePools().getLast(), 2, set -> {});
-        assertThat(Planner.plan(wanted, world.see(), NOW).mayAct()).isTrue();
+        assertThat(Planner.plan(wanted, world.observe(), NOW).mayAct()).isTrue();
     }
 
     @Test
     void aClusterThatHasNotFormedHasNothingToCheck() {
         ElasticCluster young = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "9.5.3"));
         World world = new World(young).statefulSets().upgrade(Optional.empty());
-        assertThat(Planner.plan(young, world.see(), NOW).problems()).isEmpty();
+        assertThat(Planner.plan(young, world.observe(), NOW).problems()).isEmpty();
     }
 
     @Test
@@ -194,7 +194,7 @@ class UpgradeRuleTest {
     }
 
     @Test
-    void elasticsearchsOwnReportIsQuotedOnceForAllThatItConcerns() {
+    void eachDeprecationIsQuotedOnceWithAllAffectedObjects() {
         String message = obstacle(plan(reporting(
                 new Issue("index_settings", Optional.of("ancient"), "Old index with a compatibility version < 8.0", ""),
                 new Issue("templates", Optional.of("t1"), "Uses tiers", "Change it"),
@@ -204,7 +204,7 @@ class UpgradeRuleTest {
                 .doesNotContain("(3)", "Old index");
     }
 
-    /** The new version gets the settings in the spec: what nodes run with now matters only if it is still there. */
+    /** Upgraded nodes get their settings from the spec. A current setting matters only if it is still in the spec. */
     @Test
     void reportsAboutSettingsOfNodesCountOnlyIfTheSpecHasThem() {
         UpgradeFacts facts = new UpgradeFacts(
@@ -221,12 +221,12 @@ class UpgradeRuleTest {
         ElasticCluster cluster = Fixtures.formed(
                 Fixtures.cluster(Fixtures.SPEC + "update: {check: " + version + "}\nimage: es:8.19.21\n"));
         World world = World.settled(cluster).upgrade(reading);
-        assertThat(Planner.plan(cluster, world.see(), NOW).mayAct()).isTrue();
-        return UpgradeRule.requested(cluster, world.see()).orElseThrow();
+        assertThat(Planner.plan(cluster, world.observe(), NOW).mayAct()).isTrue();
+        return UpgradeRule.requested(cluster, world.observe()).orElseThrow();
     }
 
     @Test
-    void aRequestedCheckChangesNothingAndTellsItsResult() {
+    void requestedCheckChangesNothingAndReportsItsResult() {
         Optional<UpgradeReading> good = Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts()));
         Optional<UpgradeReading> bad = Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts(ANCIENT)));
         assertThat(requested("9.5.3", good))

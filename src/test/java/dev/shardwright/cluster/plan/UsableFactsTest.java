@@ -28,13 +28,13 @@ class UsableFactsTest {
                 .isEmpty();
     }
 
-    /** A node that left the cluster and joined again has to recover its shards, which facts from before do not show. */
+    /** A node that has joined again must recover its shards. Older facts do not show this. */
     @ParameterizedTest(name = "{0} s old, the pod is ready since {1}")
     @CsvSource({"40,11:59:19,true", "40,11:59:20,false", "40,11:59:58,false", "20,11:59:58,true"})
     void olderFactsAreNotUsedAfterAPodHasBecomeReady(int age, String ready, boolean usable) {
         Scene scene = Scene.running("master 3 master", "data 3 data")
                 .changed()
-                .says(a -> a.shards("logs/0: es-data-0 es-data-2")
+                .answers(a -> a.shards("logs/0: es-data-0 es-data-2")
                         .age(Duration.ofSeconds(age))
                         .detailsAge(Duration.ofSeconds(age))
                         .took(Duration.ofSeconds(15)))

@@ -38,9 +38,9 @@ class VersionPathTest {
         "8.9.0,   9.2.0,   upgrade to 8.19 first",
         "8.18.8,  9.1.0,   upgrade to 8.19 first",
     })
-    void refused(String running, String wanted, String wayOut) {
+    void refused(String running, String wanted, String advice) {
         assertThat(refusal(running, wanted))
-                .hasValueSatisfying(message -> assertThat(message).contains("runs " + running, wanted, wayOut));
+                .hasValueSatisfying(message -> assertThat(message).contains("runs " + running, wanted, advice));
     }
 
     private static Optional<String> refusal(String running, String wanted) {

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A file system that grows only when it is mounted again gets one new pod, by the rules of every restart. */
+/** If a file system grows only when it is mounted again, the pod is replaced once, under the normal restart rules. */
 class VolumeResizeTest {
     private static final String PENDING = "FileSystemResizePending";
     private static final Instant LONG_AGO = Fixtures.NOW.minus(VolumeResize.GRACE_PERIOD);
 
     private static Scene scene() {
-        return Scene.running("master 3 master", "data 3 data").says(a -> a.shards("x/0: es-data-0 es-data-1"));
+        return Scene.running("master 3 master", "data 3 data").answers(a -> a.shards("x/0: es-data-0 es-data-1"));
     }
 
     private static Scene waiting(String node, String since) {
@@ -52,11 +52,11 @@ class VolumeResizeTest {
         assertThat(scene.replaced()).containsExactly("es-data-1");
     }
 
-    /** Two holders of one shard are never down at once, whatever they are restarted for. */
+    /** Two nodes with copies of one shard are never down together, for any restart reason. */
     @Test
-    void restartWaitsForTheRulesOfEveryRestart() {
+    void normalRestartRulesApply() {
         Scene scene = waiting("es-data-1", LONG_AGO.toString()).away("es-data-0");
-        assertThat(scene.holds("es-data-1")).isPresent();
+        assertThat(scene.blockedBy("es-data-1")).isPresent();
         assertThat(scene.replaced()).isEmpty();
         NodePlan paused =
                 waiting("es-data-1", LONG_AGO.toString()).with("paused: true").node("es-data-1");
@@ -81,9 +81,9 @@ class VolumeResizeTest {
         assertThat(scene.plan().isSettled()).isTrue();
     }
 
-    /** Once: a driver that does not do it at a mount either must not make the node restart for ever. */
+    /** A driver that does not resize at mount time either must not cause endless restarts. */
     @Test
-    void podThatWasMadeSinceIsNotMadeAnewAgain() {
+    void podCreatedAfterTheConditionIsNotReplacedAgain() {
         Scene scene = waiting("es-data-1", "2026-05-01T11:30:00Z")
                 .pod("es-data-1", p -> p.createdAt("2026-05-01T11:31:00Z").ready());
         assertThat(scene.node("es-data-1").intent()).isEqualTo(Intent.Keep);
@@ -97,7 +97,7 @@ class VolumeResizeTest {
     }
 
     @Test
-    void changedSpecIsReasonEnough() {
+    void changedSpecTakesPrecedenceAsTheRestartReason() {
         Scene scene = waiting("es-data-1", LONG_AGO.toString()).changed();
         assertThat(scene.node("es-data-1").message())
                 .contains("an earlier spec")
@@ -105,18 +105,18 @@ class VolumeResizeTest {
     }
 
     @Test
-    void waitEndsByItself() {
-        assertThat(lookAgain(LONG_AGO.plusSeconds(40), pod -> {})).contains(Duration.ofSeconds(40));
-        assertThat(lookAgain(LONG_AGO, pod -> {})).isEmpty();
-        assertThat(lookAgain(Fixtures.NOW, pod -> pod.getMetadata()
+    void rechecksAtTheEndOfTheGracePeriod() {
+        assertThat(recheckAfter(LONG_AGO.plusSeconds(40), pod -> {})).contains(Duration.ofSeconds(40));
+        assertThat(recheckAfter(LONG_AGO, pod -> {})).isEmpty();
+        assertThat(recheckAfter(Fixtures.NOW, pod -> pod.getMetadata()
                         .setCreationTimestamp(Fixtures.NOW.plusSeconds(1).toString())))
                 .isEmpty();
     }
 
-    private static Optional<Duration> lookAgain(Instant since, Consumer<Pod> change) {
+    private static Optional<Duration> recheckAfter(Instant since, Consumer<Pod> change) {
         World world = World.settled(Fixtures.formed(Fixtures.cluster()))
                 .changeClaim("es-data-0", c -> condition(c, PENDING, "True", since.toString()));
-        world.see().pods().forEach(change);
-        return VolumeResize.recheckAfter(world.see(), Fixtures.NOW);
+        world.observe().pods().forEach(change);
+        return VolumeResize.recheckAfter(world.observe(), Fixtures.NOW);
     }
 }

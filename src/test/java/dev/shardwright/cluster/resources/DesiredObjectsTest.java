@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** StatefulSets, Services, budgets and the rest. */
+/** The StatefulSets, Services, PodDisruptionBudgets and other objects that the operator builds. */
 class DesiredObjectsTest {
     private static final String TEAM =
             "metadata: {labels: {team: search}, annotations: {example.com/cost-center: '4711'}}";
@@ -54,7 +54,7 @@ class DesiredObjectsTest {
                 .isEqualTo("Retain");
     }
 
-    /** Kubernetes #141876: a claim template cannot change, and one that differs wedges the StatefulSet. */
+    /** Kubernetes #141876: a claim template is immutable, and a different one blocks the StatefulSet. */
     @Test
     void claimTemplateOfAStatefulSetStaysAsItIs() {
         StatefulSet existing = statefulSet(cluster, "data", 2, Optional.empty());
@@ -67,7 +67,7 @@ class DesiredObjectsTest {
     }
 
     @Test
-    void claimsSayWhoseTheyAre() {
+    void claimsHaveTheLabelsOfTheirCluster() {
         PersistentVolumeClaim claim = statefulSet(cluster, "master", 3, Optional.empty())
                 .getSpec()
                 .getVolumeClaimTemplates()
@@ -116,7 +116,7 @@ class DesiredObjectsTest {
     }
 
     @Test
-    void budgetIsOneOrNothing() {
+    void maxUnavailableIsOneOrZero() {
         assertThat(budgets(cluster, List.of(), true))
                 .allSatisfy(b ->
                         assertThat(b.getSpec().getMaxUnavailable().getIntVal()).isEqualTo(1));
@@ -133,9 +133,9 @@ class DesiredObjectsTest {
         assertThat(nodes.getSpec().getPublishNotReadyAddresses()).isTrue();
     }
 
-    /** ECK #8812, #5718: a load balancer controller's fields were overwritten for ever. */
+    /** ECK #8812, #5718: the operator overwrote the fields of a load balancer controller in an endless loop. */
     @Test
-    void httpServiceSpeaksOnlyOfItsOwnFields() {
+    void httpServiceSetsOnlyItsOwnFields() {
         Service http = Services.http(Fixtures.clusterWith(
                 "http: {service: {type: LoadBalancer, annotations: {lb: internal}}, tls: {disabled: true}}"));
         assertThat(http.getSpec().getType()).isEqualTo("LoadBalancer");
@@ -161,7 +161,7 @@ class DesiredObjectsTest {
     }
 
     @Test
-    void transportIsForTheClustersOwnNodes() {
+    void networkPolicyAllowsTransportOnlyWithinTheCluster() {
         assertThat(NodeNetworkPolicy.of(cluster)
                         .getSpec()
                         .getIngress()
@@ -213,7 +213,7 @@ class DesiredObjectsTest {
         assertThat(set.getSpec().getTemplate()).isEqualTo(revision.template());
     }
 
-    /** An installed CRD of an earlier version refuses nothing. */
+    /** The installed CRD may be an earlier version that does not validate these labels. */
     @Test
     void labelsOfTheOperatorCannotBeReplaced() {
         ElasticCluster cluster = Fixtures.clusterWith("metadata: {labels: {app.kubernetes.io/managed-by: me,"

@@ -68,7 +68,7 @@ class ElasticsearchYmlTest {
     }
 
     @Test
-    void usersEntriesArePoolOverClusterAndOwnedWin() {
+    void poolOverridesClusterAndOperatorOverridesBoth() {
         ElasticCluster cluster = Fixtures.cluster("""
                 version: 8.19.21
                 nodePools:
@@ -95,7 +95,7 @@ class ElasticsearchYmlTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** The bootstrap setting never stands in what pods are made from: dropping it would restart them. */
+    /** The bootstrap setting is never part of a revision, because its removal would restart the pods. */
     @Test
     void neverHoldsTheBootstrapSetting() {
         assertThat(yml(Fixtures.cluster(), "master")).doesNotContain("initial_master_nodes");

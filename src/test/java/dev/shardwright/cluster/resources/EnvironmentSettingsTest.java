@@ -46,7 +46,7 @@ class EnvironmentSettingsTest {
                 .isEqualTo(refused);
     }
 
-    /** The expression is for grep, whose classes and alternatives Java reads alike. */
+    /** The pattern is for grep. Java interprets its character classes and alternatives in the same way. */
     @Test
     void patternFindsWhatIsRefusedAndNothingElse() {
         for (String zones : new String[] {"", "with zones"}) {

@@ -25,7 +25,7 @@ class HeapTest {
     }
 
     @Test
-    void isWhatTheUserSays() {
+    void explicitHeapIsUsed() {
         assertThat(Heap.mebibytes(pool("heap: 40Gi\nresources: {limits: {memory: 80Gi}}")))
                 .contains(40960L);
     }
@@ -50,7 +50,7 @@ class HeapTest {
                 .contains(1024L);
     }
 
-    /** As every manifest for ECK does. */
+    /** Manifests for ECK set the memory in the podTemplate. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -80,7 +80,7 @@ class HeapTest {
 
     @ParameterizedTest
     @CsvSource({"''", "Gi", "1 Gi", "1gi", "lots", "1.5.5Gi"})
-    void whatIsNoQuantityIsNoHeap(String heap) {
+    void invalidQuantityGivesNoHeap(String heap) {
         assertThat(Heap.mebibytes(pool("heap: '" + heap + "'"))).isEmpty();
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real script, with its absolute paths in a folder of the test, and a tool with the output of the real one. */
+/** Runs the real script with its absolute paths in a temporary folder, and a fake elasticsearch-plugin tool. */
 class InstallPluginsScriptTest {
     @TempDir
     private Path root;
@@ -61,7 +61,7 @@ class InstallPluginsScriptTest {
     }
 
     @Test
-    void failureWithoutInternetAccessNamesTheWayOut() throws Exception {
+    void failureWithoutInternetAccessNamesASolution() throws Exception {
         tool("""
                 echo '-> Installing analysis-icu'
                 echo 'java.net.UnknownHostException: artifacts.elastic.co'

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What runs in a pod: blueprint 4. */
+/** The containers and volumes of a pod. */
 class PodTemplateTest {
     @ParameterizedTest
     @EnumSource(MaxMapCount.Mode.class)
@@ -87,7 +87,7 @@ class PodTemplateTest {
         });
     }
 
-    /** Guarantee 1: the offer is optional, so its end changes no template; and no data node has it. */
+    /** Guarantee 1: the offer is an optional volume, so its removal changes no template. Only masters mount it. */
     @Test
     void onlyMastersSeeTheOfferAndTheyStartWithoutIt() {
         assertThat(spec("", "8.19.21", "master").getVolumes())
@@ -98,7 +98,7 @@ class PodTemplateTest {
                 .noneMatch(v -> v.getName().equals("bootstrap"));
     }
 
-    /** The operator checks the user's certificate and copies it: a broken one reaches no node. */
+    /** The operator validates and copies the user's certificate, so that no node gets a broken one. */
     @Test
     void ownCertificateIsMountedAsTheOperatorsCopy() {
         assertThat(spec("http: {tls: {secretName: mine}}", "8.19.21", "data")).isEqualTo(spec("", "8.19.21", "data"));
@@ -121,10 +121,10 @@ class PodTemplateTest {
                 .noneMatch(v -> v.getName().equals("secure-settings"));
     }
 
-    /** The order of an upgrade is read from the pods, not from what the spec says by now. */
+    /** The order of an upgrade depends on the versions of the pods, not on the current spec. */
     @ParameterizedTest
     @ValueSource(strings = {"8.19.21", "7.17.29"})
-    void podSaysForWhichVersionItWasMade(String version) {
+    void podIsAnnotatedWithItsVersion(String version) {
         ElasticCluster cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", version));
         assertThat(PodTemplate.of(cluster, cluster.getSpec().pool("data").orElseThrow(), "image", "rev", false)
                         .getMetadata()
@@ -133,9 +133,9 @@ class PodTemplateTest {
                 .containsEntry("shardwright.dev/revision", "rev");
     }
 
-    /** The attribute by which Elasticsearch tells a node from the one that had its name before. */
+    /** The pod UID distinguishes a node from an earlier node with the same name. */
     @Test
-    void nodeKnowsTheUidOfItsPod() {
+    void containerGetsTheUidOfItsPod() {
         assertThat(node(spec("", "8.19.21", "data")).getEnv())
                 .filteredOn(e -> e.getName().equals("POD_UID"))
                 .singleElement()
@@ -144,7 +144,7 @@ class PodTemplateTest {
     }
 
     @Test
-    void readinessIsThePortOrBefore82ARequest() {
+    void readinessProbeUsesThePortFrom82AndAScriptBefore() {
         assertThat(node(spec("", "8.2.0", "data"))
                         .getReadinessProbe()
                         .getTcpSocket()

@@ -12,48 +12,50 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sleep, and StatefulSets whose pods stay as they are. */
+/** Hibernation, and changes of a StatefulSet that keep its pod template. */
 class PoolStatefulSetTest {
     private final ElasticCluster cluster = Fixtures.cluster();
-    private final StatefulSet awake = data(cluster, 2, Optional.empty());
+    private final StatefulSet running = data(cluster, 2, Optional.empty());
 
-    private static StatefulSet data(ElasticCluster of, int replicas, Optional<Integer> asleep) {
+    private static StatefulSet data(ElasticCluster of, int replicas, Optional<Integer> hibernatedReplicas) {
         NodePool pool = of.getSpec().pool("data").orElseThrow();
         Revision revision = Fixtures.revision(of, pool, Optional.empty());
-        return PoolStatefulSet.of(of, pool, revision, replicas, asleep, Optional.empty());
+        return PoolStatefulSet.of(of, pool, revision, replicas, hibernatedReplicas, Optional.empty());
     }
 
     @Test
-    void sleepingOneRemembersHowManyItHad() {
-        StatefulSet sleeping = data(cluster, 0, Optional.of(7));
-        assertThat(sleeping.getSpec().getReplicas()).isZero();
-        assertThat(PoolStatefulSet.hibernatedReplicas(sleeping)).contains(7);
-        assertThat(PoolStatefulSet.hibernatedReplicas(awake)).isEmpty();
+    void hibernatedStatefulSetRecordsItsReplicas() {
+        StatefulSet hibernated = data(cluster, 0, Optional.of(7));
+        assertThat(hibernated.getSpec().getReplicas()).isZero();
+        assertThat(PoolStatefulSet.hibernatedReplicas(hibernated)).contains(7);
+        assertThat(PoolStatefulSet.hibernatedReplicas(running)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-1", "many", "99999"})
-    void numberThatIsNoneIsNotRemembered(String number) {
-        awake.getMetadata().getAnnotations().put(Labels.HIBERNATED_REPLICAS, number);
-        assertThat(PoolStatefulSet.hibernatedReplicas(awake)).isEmpty();
+    void invalidNumberOfReplicasIsIgnored(String number) {
+        running.getMetadata().getAnnotations().put(Labels.HIBERNATED_REPLICAS, number);
+        assertThat(PoolStatefulSet.hibernatedReplicas(running)).isEmpty();
     }
 
     @Test
     void resizedOneKeepsTemplateRevisionAndClaims() {
         ElasticCluster changed = Fixtures.clusterWith("config: {indices.query.bool.max_clause_count: 2000}");
-        StatefulSet resized = PoolStatefulSet.resized(changed, "data", awake, 1, Optional.empty());
+        StatefulSet resized = PoolStatefulSet.resized(changed, "data", running, 1, Optional.empty());
         assertThat(resized.getSpec().getReplicas()).isEqualTo(1);
-        assertThat(resized.getSpec().getTemplate()).isEqualTo(awake.getSpec().getTemplate());
+        assertThat(resized.getSpec().getTemplate()).isEqualTo(running.getSpec().getTemplate());
         assertThat(resized.getSpec().getVolumeClaimTemplates())
-                .isEqualTo(awake.getSpec().getVolumeClaimTemplates());
-        assertThat(resized.getSpec().getSelector()).isEqualTo(awake.getSpec().getSelector());
+                .isEqualTo(running.getSpec().getVolumeClaimTemplates());
+        assertThat(resized.getSpec().getSelector()).isEqualTo(running.getSpec().getSelector());
         assertThat(resized.getMetadata().getAnnotations())
-                .isEqualTo(awake.getMetadata().getAnnotations());
+                .isEqualTo(running.getMetadata().getAnnotations());
     }
 
-    /** Kubernetes #141876: a StatefulSet re-created with another volumeClaimTemplate wedges adopted pods. */
+    /**
+     * Kubernetes #141876: a StatefulSet that is re-created with another volumeClaimTemplate blocks its adopted pods.
+     */
     @Test
-    void claimTemplateOfTheOneThatIsThereIsKept_kubernetes141876() {
+    void existingClaimTemplateIsKept_kubernetes141876() {
         ElasticCluster bigger = Fixtures.cluster(Fixtures.SPEC.replace("1Gi", "5Gi"));
         NodePool pool = bigger.getSpec().pool("data").orElseThrow();
         StatefulSet applied = PoolStatefulSet.of(
@@ -62,8 +64,8 @@ class PoolStatefulSetTest {
                 Fixtures.revision(bigger, pool, Optional.empty()),
                 2,
                 Optional.empty(),
-                Optional.of(awake));
+                Optional.of(running));
         assertThat(applied.getSpec().getVolumeClaimTemplates())
-                .isEqualTo(awake.getSpec().getVolumeClaimTemplates());
+                .isEqualTo(running.getSpec().getVolumeClaimTemplates());
     }
 }

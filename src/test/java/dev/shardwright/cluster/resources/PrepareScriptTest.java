@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real script, with its absolute paths moved into a folder of the test. */
+/** Runs the real script with its absolute paths in a temporary folder. */
 class PrepareScriptTest {
     private static final String SETTING = "cluster.initial_master_nodes: [\"es-master-0\"]";
 
@@ -59,9 +59,9 @@ class PrepareScriptTest {
         assertThat(Files.readSymbolicLink(config.resolve("users"))).hasToString("file-realm/users");
     }
 
-    /** What the image logs stays as it is, also when the script runs again. */
+    /** The log configuration of the image is kept, also when the script runs again. */
     @Test
-    void elasticsearchWritesWhyItCannotStartWhereKubernetesReadsIt() throws Exception {
+    void startupErrorsGoToTheTerminationLog() throws Exception {
         Files.writeString(root.resolve("usr/share/elasticsearch/config/log4j2.properties"), "status = error");
         run();
         run();
@@ -89,14 +89,14 @@ class PrepareScriptTest {
     }
 
     @Test
-    void stateOfVersion7IsStateToo() throws Exception {
+    void stateOfVersion7IsDetected() throws Exception {
         offer("uid-1");
         state("nodes/0/_state/node-0.st");
         assertThat(run()).isEqualTo("{\"data\":\"present\",\"offer\":\"ignored\"}");
     }
 
     @Test
-    void restartWhileTheSameOfferStandsTakesItAgain() throws Exception {
+    void restartWithTheSameOfferTakesItAgain() throws Exception {
         offer("uid-1");
         run();
         state("_state/node-0.st");
@@ -125,7 +125,7 @@ class PrepareScriptTest {
     }
 
     @Test
-    void endOfTheOfferTakesTheSettingAway() throws Exception {
+    void removedOfferRemovesTheSetting() throws Exception {
         offer("uid-1");
         run();
         state("_state/node-0.st");
@@ -136,14 +136,14 @@ class PrepareScriptTest {
     }
 
     @Test
-    void emptyOfferIsNone() throws Exception {
+    void emptyOfferCountsAsNoOffer() throws Exception {
         offer("uid-1");
         Files.writeString(root.resolve("mnt/shardwright/bootstrap/initialMasterNodes"), "");
         assertThat(run()).isEqualTo("{\"data\":\"empty\",\"offer\":\"none\"}");
     }
 
     @Test
-    void kernelLimitThatIsTooLowStopsWithWhatToDo() throws Exception {
+    void lowKernelLimitFailsWithInstructions() throws Exception {
         environment.put("MIN_MAP_COUNT", "262144");
         assertThat(runFailing())
                 .contains("vm.max_map_count on Kubernetes node n1 is 65530", "sysctl -w vm.max_map_count=262144");
@@ -152,7 +152,7 @@ class PrepareScriptTest {
         assertThat(run()).contains("empty");
     }
 
-    /** Variables that envFrom brings are known only in the pod. */
+    /** Variables from envFrom are known only in the pod. */
     @Test
     void settingOfTheOperatorInTheEnvironmentStopsWithItsName() throws Exception {
         environment.put("OWNED_VARIABLES", EnvironmentSettings.pattern(false));
@@ -197,9 +197,9 @@ class PrepareScriptTest {
         assertThat(yml()).contains("\nnode.attr.zone: \"z-1\"\n");
     }
 
-    /** Zones and names come from ConfigMaps, which more people may write than pods. */
+    /** Zones and names come from ConfigMaps. More users may have write access to ConfigMaps than to pods. */
     @Test
-    void noFurtherSettingsComeInByAConfigMap() throws Exception {
+    void configMapCannotInjectSettings() throws Exception {
         environment.put("ZONE_KEY", "topology.kubernetes.io/zone");
         Files.createDirectories(root.resolve("mnt/shardwright/zones"));
         Files.writeString(root.resolve("mnt/shardwright/zones/n1"), "z\"\nxpack.security.enabled: \"false");
@@ -226,7 +226,7 @@ class PrepareScriptTest {
                 .doesNotContain("key");
     }
 
-    /** Files that Kubernetes itself puts into a mounted Secret are no entries. */
+    /** The files that Kubernetes adds to a mounted Secret are not keystore entries. */
     @Test
     void emptySecureSettingsLeaveNoKeystore() throws Exception {
         keystoreTool("touch $ES_PATH_CONF/elasticsearch.keystore");
@@ -249,7 +249,7 @@ class PrepareScriptTest {
     }
 
     @Test
-    void keystoreThatRefusesIsSaidWithoutTheValue() throws Exception {
+    void keystoreErrorIsReportedWithoutTheValue() throws Exception {
         keystoreTool("[ \"$1\" = create ]");
         Files.createDirectories(root.resolve("mnt/shardwright/secure-settings"));
         Files.writeString(root.resolve("mnt/shardwright/secure-settings/BAD"), "secret-value");
@@ -293,7 +293,7 @@ class PrepareScriptTest {
         return Files.readString(config.resolve("elasticsearch.yml"));
     }
 
-    /** What stands in the termination log of a run that succeeds. */
+    /** Runs the script, expects success, and returns the termination log. */
     private String run() throws Exception {
         assertThat(execute()).as(() -> log()).isZero();
         return log();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a podTemplate may change, and what not; settings of Elasticsearch have a table of their own (E7). */
+/** Which fields a podTemplate may change. Elasticsearch settings are tested separately (E7). */
 class ProtectedPodFieldsTest {
     private static final String ES = "{spec: {containers: [{name: elasticsearch, %s}]}}";
 
@@ -40,7 +40,7 @@ class ProtectedPodFieldsTest {
                 "{spec: {containers: [{name: elasticsearch, env: null, command: null}]}}",
                 "{spec: {containers: [{name: elasticsearch, envFrom: [{secretRef: {name: x}}]}], tolerations: null}}",
             })
-    void restIsTheUsers(String podTemplate) {
+    void otherPodFieldsAreAllowed(String podTemplate) {
         assertThat(changes(podTemplate)).isEmpty();
         ElasticCluster cluster = Fixtures.clusterOfPool("podTemplate: " + podTemplate);
         assertThat(Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
@@ -69,7 +69,7 @@ class ProtectedPodFieldsTest {
                 "readinessProbe: {failureThreshold: 9}",
                 "ports: [{containerPort: 9114}]",
             })
-    void restOfTheElasticsearchContainerIsTheUsers(String fields) {
+    void otherContainerFieldsAreAllowed(String fields) {
         assertThat(changes(ES.formatted(fields))).isEmpty();
     }
 
@@ -90,7 +90,7 @@ class ProtectedPodFieldsTest {
                 "{spec: {initContainers: [{name: p, args: [cp -R /x /usr/share/elasticsearch/plugins/]}]}} | use spec.plugins",
                 "{spec: {securityContext: {runAsUser: 0}}}                           | does not start as root",
             })
-    void ofThePodIsRefused(String podTemplate, String words) {
+    void protectedPodFieldIsRefused(String podTemplate, String words) {
         assertThat(changes(podTemplate)).anySatisfy(change -> assertThat(change).contains(words));
     }
 
@@ -107,7 +107,7 @@ class ProtectedPodFieldsTest {
                 "volumeMounts: [{name: x, mountPath: /usr/share/elasticsearch/config/transport-certs}] | transport-certs hides",
                 "volumeMounts: [{name: x, mountPath: /usr/share/elasticsearch/config/jvm.options.d}] | mount single files below it",
             })
-    void ofTheElasticsearchContainerIsRefused(String fields, String words) {
+    void protectedContainerFieldIsRefused(String fields, String words) {
         assertThat(changes(ES.formatted(fields)))
                 .anySatisfy(change -> assertThat(change).contains(words));
     }
@@ -146,7 +146,7 @@ class ProtectedPodFieldsTest {
         }
     }
 
-    /** What kubectl get sts -o yaml shows, as hurried people paste it. */
+    /** Users sometimes paste the output of kubectl get sts -o yaml. */
     @Test
     void templateCopiedFromTheStatefulSetNamesTheLinesToRemove() {
         ElasticCluster cluster = Fixtures.clusterOfPool("");
@@ -160,7 +160,7 @@ class ProtectedPodFieldsTest {
                         change -> assertThat(change).startsWith("container prepare: its command"));
     }
 
-    /** Also in force where a rule is not: an overlay never takes the operator's marks. */
+    /** Even without validation, a podTemplate cannot override the labels and annotations of the operator. */
     @Test
     void labelsAndAnnotationsOfTheOperatorAreSetLast() {
         ElasticCluster cluster =

@@ -36,9 +36,9 @@ class RevisionTest {
             storage: {size: 1Gi}
             """;
 
-    /** What an earlier operator froze is used, whatever this one would make. */
+    /** The template that an earlier operator stored is used, even if this version would build another one. */
     @Test
-    void frozenTemplateIsUsedAsItStands() {
+    void storedTemplateIsUsedUnchanged() {
         ElasticCluster cluster = Fixtures.cluster();
         NodePool pool = cluster.getSpec().nodePools().getFirst();
         PodTemplateSpec earlier = new PodTemplateSpecBuilder()
@@ -54,7 +54,7 @@ class RevisionTest {
         assertThat(read.template()).isEqualTo(earlier);
     }
 
-    /** A record that reads back differently would be another one, and the API server refuses to change its data. */
+    /** The data of a ControllerRevision is immutable, so it must be the same after it is read and written again. */
     @Test
     void recordReadsBackTheSame() throws JsonProcessingException {
         ElasticCluster cluster = Fixtures.clusterOfPool("""
@@ -76,7 +76,7 @@ class RevisionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "[]", "null", "\"\"", "{\"spec\": 1}", "{\"metadata\": {}}"})
-    void damagedRecordIsNone(String data) throws JsonProcessingException {
+    void damagedRecordHasNoTemplate(String data) throws JsonProcessingException {
         ControllerRevision record = new ControllerRevisionBuilder()
                 .withData(new ObjectMapper().readValue(data, Object.class))
                 .build();
@@ -102,7 +102,7 @@ class RevisionTest {
                 "podUser: Image",
                 "config: {}",
             })
-    void whatPodsDoNotSeeChangesNoRevision(String fields) {
+    void fieldsThatDoNotAffectPodsChangeNoRevision(String fields) {
         assertThat(hash(
                         Fixtures.clusterOfPool("")
                                 .getSpec()
@@ -146,7 +146,7 @@ class RevisionTest {
                 "plugins: [analysis-icu]",
                 "podUser: Platform",
             })
-    void whatPodsSeeChangesTheRevision(String fields) {
+    void fieldsThatAffectPodsChangeTheRevision(String fields) {
         assertThat(hash("all", with(fields))).isNotEqualTo(hash("all", Fixtures.clusterOfPool("")));
     }
 
@@ -159,7 +159,7 @@ class RevisionTest {
                 "podTemplate: {spec: {priorityClassName: high}}",
                 "podTemplate: {metadata: {labels: {a: ''}}}",
             })
-    void whatPodsOfAPoolSeeChangesItsRevision(String poolFields) {
+    void poolFieldsThatAffectPodsChangeTheRevision(String poolFields) {
         assertThat(hash("all", Fixtures.clusterOfPool(poolFields)))
                 .isNotEqualTo(hash("all", Fixtures.clusterOfPool("")));
     }
@@ -182,12 +182,12 @@ class RevisionTest {
     }
 
     @Test
-    void orderOfKeysIsNoChange() {
+    void orderOfKeysDoesNotMatter() {
         assertThat(hash("all", Fixtures.clusterOfPool("config: {a: 1, b: {c: 2, d: 3}}")))
                 .isEqualTo(hash("all", Fixtures.clusterOfPool("config: {b: {d: 3, c: 2}, a: 1}")));
     }
 
-    /** Names of revisions stand in running clusters: a later release must find them by the same digest. */
+    /** Running clusters contain the names of revisions. A later release must compute the same digest. */
     @Test
     void digestOfASpecIsTheSameInEveryRelease() {
         assertThat(hash("all", Fixtures.clusterOfPool(""))).isEqualTo("0580979bef");

@@ -85,7 +85,7 @@ class TemplateOverlayTest {
                 .isEqualTo(BASE.getSpec().getSecurityContext());
     }
 
-    /** A volume may be mounted twice; the data must not move away from its volume by it. */
+    /** A volume can be mounted twice. The second mount must not replace the mount of the data directory. */
     @Test
     void mountOfAVolumeAtAnotherPathDoesNotMoveTheOperatorsMount() {
         PodTemplateSpec merged = merge("""
@@ -165,11 +165,11 @@ class TemplateOverlayTest {
     @Test
     void amountThatIsNullIsNamed() {
         assertThat(TemplateOverlay.problem(map("{spec: {containers: [{name: x, resources: {limits: {cpu: null}}}]}}")))
-                .hasValueSatisfying(flaw -> assertThat(flaw).contains("cpu: null is not a quantity"));
+                .hasValueSatisfying(problem -> assertThat(problem).contains("cpu: null is not a quantity"));
     }
 
     @Test
-    void malformedOverlaySaysWhere() {
+    void malformedOverlayIsReportedWithItsPath() {
         assertThatExceptionOfType(TemplateOverlay.MalformedOverlay.class)
                 .isThrownBy(() -> merge("{spec: {containers: [{name: elasticsearch, env: {A: b}}]}}"))
                 .withMessageContaining("podTemplate.spec.containers")

@@ -30,7 +30,7 @@ class UserContainersTest {
     }
 
     @Test
-    void onlyWhoAsksForRootMayRunAsRoot() {
+    void onlyContainersWithRunAsUserZeroMayRunAsRoot() {
         assertThat(container("root").getSecurityContext().getRunAsNonRoot()).isFalse();
         assertThat(container("sidecar").getSecurityContext().getRunAsNonRoot()).isFalse();
         assertThat(container("never").getSecurityContext().getRunAsNonRoot()).isTrue();

@@ -76,11 +76,11 @@ class YmlSettingsTest {
                 "xpack.ml.enabled",
                 "bootstrap.memory_lock",
             })
-    void otherKeysAreTheUsers(String key) {
+    void otherKeysAreAllowed(String key) {
         assertThat(OwnedSettings.why(key, false)).isEmpty();
     }
 
-    /** What the file says and what users may say must never overlap. */
+    /** Users must not be able to set any setting that the operator writes. */
     @Test
     void everySettingThatTheOperatorWritesIsRefusedFromUsers() {
         ElasticCluster cluster = Fixtures.clusterWith("""

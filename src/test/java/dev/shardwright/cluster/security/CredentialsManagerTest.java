@@ -27,20 +27,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Guarantee 9, as far as keeping goes: what is there stays, what is missing is made. */
+/** Guarantee 9: existing credentials are kept, and missing ones are created. */
 class CredentialsManagerTest {
-    private final CredentialsManager keeper = new CredentialsManager();
+    private final CredentialsManager manager = new CredentialsManager();
     private ElasticCluster cluster = Fixtures.cluster();
     private final Map<String, Secret> stored = new TreeMap<>();
     private final Map<String, Secret> users = new HashMap<>();
 
     @BeforeEach
-    void firstPass() {
-        store(keep());
+    void firstReconcile() {
+        store(dryRun());
     }
 
     @Test
-    void makesEverythingOnce() {
+    void createsAllSecrets() {
         assertThat(stored)
                 .containsOnlyKeys(
                         "es-ca",
@@ -56,17 +56,17 @@ class CredentialsManagerTest {
     }
 
     @Test
-    void secondPassChangesNothing() {
+    void secondReconcileChangesNothing() {
         for (int i = 0; i < 5; i++) {
-            assertThat(byName(keep())).isEqualTo(stored);
+            assertThat(byName(dryRun())).isEqualTo(stored);
         }
     }
 
     @Test
-    void missingSecretIsMadeAnewAndTheOthersStay() {
+    void missingSecretIsRecreatedAndTheOthersStay() {
         String earlier = text("es-elastic-user", "password");
         stored.remove("es-elastic-user");
-        Map<String, Secret> now = byName(keep());
+        Map<String, Secret> now = byName(dryRun());
         assertThat(SecretData.text(Optional.of(now.get("es-elastic-user")), "password"))
                 .hasValueSatisfying(p -> assertThat(p).hasSize(24).isNotEqualTo(earlier));
         for (String other : List.of("es-ca", "es-transport-certs", "es-http-certs", "es-operator-user")) {
@@ -76,9 +76,9 @@ class CredentialsManagerTest {
     }
 
     @Test
-    void passwordThatAPersonSetIsHonoured() {
+    void passwordThatAUserSetIsKept() {
         put("es-elastic-user", Map.of("username", "elastic", "password", "myOwnPassword"));
-        Credentials now = keep();
+        Credentials now = dryRun();
         assertThat(SecretData.text(Optional.of(byName(now).get("es-elastic-user")), "password"))
                 .contains("myOwnPassword");
         String line = SecretData.text(Optional.of(byName(now).get("es-file-realm")), "users")
@@ -91,7 +91,7 @@ class CredentialsManagerTest {
                 .isTrue();
     }
 
-    /** Nobody can guess a password that the operator has just generated. The strength of all others is unknown. */
+    /** A password that the operator has just generated is strong. The strength of all others is unknown. */
     @Test
     void onlyGeneratedPasswordsAreHashedFastAndHashesAreKept() {
         assertThat(hash("elastic")).startsWith("elastic:$2a$04$");
@@ -103,36 +103,38 @@ class CredentialsManagerTest {
         user("u", Map.of("username", "app", "password", "appsPassword", "roles", "reader"));
         stored.remove("es-elastic-user");
         String before = hash(Credentials.OPERATOR_USER);
-        store(keep());
+        store(dryRun());
         assertThat(hash("app")).startsWith("app:$2a$10$");
-        assertThat(hash("elastic")).as("made just now").startsWith("elastic:$2a$04$");
+        assertThat(hash("elastic")).as("just generated").startsWith("elastic:$2a$04$");
         assertThat(hash(Credentials.OPERATOR_USER)).as("the same password").isEqualTo(before);
     }
 
-    /** The passwords were written, and the operator ended before it wrote the files. */
+    /** The operator crashed after it wrote the passwords and before it wrote the file realm. */
     @Test
     void storedPasswordIsHashedSlowlyAfterACrash() {
         stored.remove("es-file-realm");
-        store(keep());
+        store(dryRun());
         assertThat(hash("elastic")).startsWith("elastic:$2a$10$");
         assertThat(hash(Credentials.OPERATOR_USER)).startsWith(Credentials.OPERATOR_USER + ":$2a$10$");
     }
 
     @Test
-    void passThatChangesNothingVerifiesNoSignature() {
-        keep();
+    void reconcileWithoutChangesVerifiesNoSignature() {
+        dryRun();
         try (CountedSignatures signatures = new CountedSignatures()) {
-            keep();
+            dryRun();
             assertThat(signatures.count()).isZero();
-            keep(NOW.plus(Duration.ofDays(1)));
+            dryRun(NOW.plus(Duration.ofDays(1)));
             assertThat(signatures.count()).isZero();
-            Store.keep(new CredentialsManager(), cluster, stored, Map.of(), NOW);
-            assertThat(signatures.count()).as("one that knows nothing yet").isPositive();
+            Store.dryRun(new CredentialsManager(), cluster, stored, Map.of(), NOW);
+            assertThat(signatures.count())
+                    .as("a new manager has no cached results")
+                    .isPositive();
         }
     }
 
     @Test
-    void fileRealmHoldsHashesAndItsAnnotationGivesNothingAway() {
+    void fileRealmAndItsAnnotationsContainNoPassword() {
         Secret realm = stored.get("es-file-realm");
         String all = realm.getMetadata() + text("es-file-realm", "users") + text("es-file-realm", "users_roles");
         assertThat(all).doesNotContain(text("es-elastic-user", "password"), text("es-operator-user", "password"));
@@ -144,13 +146,13 @@ class CredentialsManagerTest {
         specify("auth: {users: [{secretName: u}], roles: [{secretName: r}]}");
         user("u", Map.of("username", "app", "password", "appsPassword", "roles", "reader, writer"));
         user("r", Map.of("roles.yml", "reader: {indices: [{names: [a], privileges: [read]}]}"));
-        store(keep());
+        store(dryRun());
         assertThat(text("es-file-realm", "users_roles"))
                 .contains("reader:app\n", "writer:app\n", "superuser:elastic\n");
         assertThat(text("es-file-realm", "roles.yml")).contains("reader");
-        assertThat(byName(keep())).isEqualTo(stored);
+        assertThat(byName(dryRun())).isEqualTo(stored);
         user("u", Map.of("username", "app", "password", "another", "roles", "reader"));
-        assertThat(byName(keep()).get("es-file-realm")).isNotEqualTo(stored.get("es-file-realm"));
+        assertThat(byName(dryRun()).get("es-file-realm")).isNotEqualTo(stored.get("es-file-realm"));
     }
 
     @ParameterizedTest(name = "user {0}")
@@ -163,31 +165,31 @@ class CredentialsManagerTest {
         "'', password1",
         "ok, ''"
     })
-    void badUserIsRefusedWithoutTellingASecret(String name, String password) {
+    void badUserIsRefusedWithoutRevealingASecret(String name, String password) {
         specify("auth: {users: [{secretName: u}]}");
         user("u", Map.of("username", name, "password", password, "roles", "reader"));
-        assertThat(keep().problems()).singleElement().satisfies(f -> assertThat(f.message())
+        assertThat(dryRun().problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .startsWith("spec.auth: Secret u: ")
                 .doesNotContain("password1", text("es-elastic-user", "password"), "$2a$"));
-        assertThat(byName(keep())).as("the files stay as they are").doesNotContainKey("es-file-realm");
+        assertThat(byName(dryRun())).as("the files stay as they are").doesNotContainKey("es-file-realm");
     }
 
     @Test
-    void tooLongPasswordIsRefusedWithoutTellingIt() {
+    void tooLongPasswordIsRefusedWithoutRevealingIt() {
         specify("auth: {users: [{secretName: u}]}");
         user("u", Map.of("username", "a", "password", "p".repeat(73), "roles", "reader"));
-        assertThat(keep().problems())
+        assertThat(dryRun().problems())
                 .singleElement()
                 .satisfies(f -> assertThat(f.message()).contains("Secret u").doesNotContain("ppp"));
     }
 
-    /** ECK #509, #9269, #9198: new authorities that running nodes do not trust tear the cluster apart. */
+    /** ECK #509, #9269, #9198: new certificate authorities that running nodes do not trust split the cluster. */
     @Test
     void lostAuthoritiesAreNotReplacedUnderRunningNodes() {
         stored.remove("es-ca");
-        Map<String, Secret> now = byName(keep());
+        Map<String, Secret> now = byName(dryRun());
         assertThat(now).doesNotContainKey("es-ca");
-        assertThat(keep().warnings()).singleElement().satisfies(w -> {
+        assertThat(dryRun().warnings()).singleElement().satisfies(w -> {
             assertThat(w.reason()).isEqualTo(ConditionReason.AuthorityLost);
             assertThat(w.message()).contains("Secret es-ca is missing", "Or delete it and es-transport-certs");
         });
@@ -201,8 +203,8 @@ class CredentialsManagerTest {
         Map<String, String> data = new HashMap<>(stored.get("es-ca").getData());
         data.put(key, Base64.getEncoder().encodeToString("damaged".getBytes(StandardCharsets.UTF_8)));
         stored.get("es-ca").setData(data);
-        Map<String, Secret> now = byName(keep());
-        assertThat(keep().warnings())
+        Map<String, Secret> now = byName(dryRun());
+        assertThat(dryRun().warnings())
                 .extracting(Problem::message)
                 .singleElement()
                 .satisfies(m -> assertThat(m).contains("Secret es-ca is damaged"));
@@ -210,11 +212,11 @@ class CredentialsManagerTest {
         assertThat(now.get("es-http-certs")).isEqualTo(stored.get("es-http-certs"));
     }
 
-    /** #1451: certificates died after a year. */
+    /** #1451: certificates expired after a year. */
     @Test
     void certificatesAreRenewedInTimeByTheSameAuthority() {
-        assertThat(byName(keep(NOW.plus(Duration.ofDays(200))))).isEqualTo(stored);
-        Map<String, Secret> renewed = byName(keep(NOW.plus(Duration.ofDays(260))));
+        assertThat(byName(dryRun(NOW.plus(Duration.ofDays(200))))).isEqualTo(stored);
+        Map<String, Secret> renewed = byName(dryRun(NOW.plus(Duration.ofDays(260))));
         assertThat(renewed.get("es-ca")).isEqualTo(stored.get("es-ca"));
         assertThat(renewed.get("es-http-certs")).isNotEqualTo(stored.get("es-http-certs"));
         assertThat(renewed.get("es-transport-certs")).isNotEqualTo(stored.get("es-transport-certs"));
@@ -225,7 +227,7 @@ class CredentialsManagerTest {
     @Test
     void probeUserOnlyForVersionsWithoutReadinessPort() {
         cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "7.17.29"));
-        Map<String, Secret> now = byName(keep());
+        Map<String, Secret> now = byName(dryRun());
         String password = SecretData.text(Optional.of(now.get(Names.probeUser("es"))), "password")
                 .orElseThrow();
         assertThat(SecretData.text(Optional.of(now.get(Names.probeUser("es"))), "curl"))
@@ -234,13 +236,13 @@ class CredentialsManagerTest {
 
     @ParameterizedTest(name = "{0} runs: kept {1}")
     @CsvSource({"7.17.29, true", "8.1.3, true", "'', true", "8.2.0, false", "8.19.21, false"})
-    void probeUserStaysUntilTheLastNodeThatAsksWithItIsUpgraded(String running, boolean kept) {
+    void probeUserStaysUntilTheLastNodeThatNeedsItIsUpgraded(String running, boolean kept) {
         cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "7.17.29"));
-        store(keep());
+        store(dryRun());
         Secret before = stored.get(Names.probeUser("es"));
         cluster = Fixtures.cluster();
 
-        Map<String, Secret> now = byName(keeper.reconcile(
+        Map<String, Secret> now = byName(manager.reconcile(
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
@@ -264,12 +266,12 @@ class CredentialsManagerTest {
                 .withData(Map.of())
                 .build();
         stored.put("es-file-realm", emptied);
-        assertThat(SecretData.text(Optional.of(byName(keep()).get("es-file-realm")), "users"))
+        assertThat(SecretData.text(Optional.of(byName(dryRun()).get("es-file-realm")), "users"))
                 .hasValueSatisfying(u -> assertThat(u).contains("elastic:", "shardwright-operator:"));
     }
 
     @Test
-    void userThatSomebodyAddedToTheFilesByHandDoesNotStay() {
+    void manuallyAddedUserIsRemoved() {
         Secret realm = stored.get("es-file-realm");
         Map<String, String> data = new HashMap<>(realm.getData());
         data.put(
@@ -278,13 +280,13 @@ class CredentialsManagerTest {
                         .encodeToString((text("es-file-realm", "users") + "intruder:$2a$10$x\n")
                                 .getBytes(StandardCharsets.UTF_8)));
         stored.put("es-file-realm", new SecretBuilder(realm).withData(data).build());
-        assertThat(SecretData.text(Optional.of(byName(keep()).get("es-file-realm")), "users"))
+        assertThat(SecretData.text(Optional.of(byName(dryRun()).get("es-file-realm")), "users"))
                 .hasValueSatisfying(u -> assertThat(u).contains("elastic:").doesNotContain("intruder"));
     }
 
     @Test
     void credentialsShowNoPassword() {
-        Credentials now = keep();
+        Credentials now = dryRun();
         assertThat(now.toString()).doesNotContain(now.operatorPassword());
     }
 
@@ -300,12 +302,12 @@ class CredentialsManagerTest {
         cluster = Fixtures.clusterWith(fields);
     }
 
-    private Credentials keep() {
-        return keep(NOW);
+    private Credentials dryRun() {
+        return dryRun(NOW);
     }
 
-    private Credentials keep(Instant now) {
-        return Store.keep(keeper, cluster, stored, users, now);
+    private Credentials dryRun(Instant now) {
+        return Store.dryRun(manager, cluster, stored, users, now);
     }
 
     private void store(Credentials credentials) {

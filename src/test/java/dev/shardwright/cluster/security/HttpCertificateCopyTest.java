@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** "A broken certificate secret keeps the old one and says so." */
+/** If the user's certificate Secret is broken, the operator keeps the current certificate and reports a warning. */
 class HttpCertificateCopyTest {
     private static final CertificateAuthority USERS = CertificateAuthority.create("users", NOW, Duration.ofDays(900));
     private static final LeafRequest NAMES = new LeafRequest("search", List.of("search.example"), List.of());
@@ -27,9 +27,9 @@ class HttpCertificateCopyTest {
     private final Store store = new Store();
 
     @Test
-    void goodOneIsCopiedTrustedAndPinned() {
+    void validCertificateIsCopiedTrustedAndPinned() {
         supply(ONE);
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(store.text("es-http-certs", "tls.crt")).contains(ONE.certificatePem());
         assertThat(store.text("es-http-certs", "tls.key")).contains(ONE.privateKeyPem());
         assertThat(store.text("es-http-certs", "ca.crt")).contains(USERS.certificatePem());
@@ -41,7 +41,7 @@ class HttpCertificateCopyTest {
                 .contains(new CertificateStatus(
                         "http", NOW.plus(Duration.ofDays(90)).toString(), null));
         supply(TWO);
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-http-certs", "tls.crt")).contains(TWO.certificatePem());
     }
 
@@ -53,49 +53,49 @@ class HttpCertificateCopyTest {
         "tls.crt, '', HttpCertificateMissing, tls.crt is missing",
         "tls.key, '', HttpCertificateMissing, tls.key is missing",
     })
-    void brokenOneKeepsTheOldOneAndSaysSo(String key, String value, ConditionReason reason, String words) {
+    void brokenSecretKeepsTheOldCertificateAndWarns(String key, String value, ConditionReason reason, String words) {
         supply(ONE);
-        store.pass();
+        store.reconcile();
         Map<String, Secret> before = new TreeMap<>(store.own);
         Map<String, String> texts = new TreeMap<>(texts(TWO));
         texts.put(key, value);
         store.user("mine", texts);
-        saysAndKeeps(before, reason, words);
+        assertWarnsAndKeeps(before, reason, words);
     }
 
     @Test
-    void keyOfAnotherKeepsTheOldOneAndSaysSoWithoutTheKey() {
+    void wrongKeyKeepsTheOldCertificateAndWarnsWithoutTheKey() {
         supply(ONE);
-        store.pass();
+        store.reconcile();
         Map<String, Secret> before = new TreeMap<>(store.own);
         supply(new IssuedCertificate(TWO.certificatePem(), ONE.privateKeyPem()));
-        saysAndKeeps(before, ConditionReason.HttpCertificateBroken, "tls.key is not the key");
+        assertWarnsAndKeeps(before, ConditionReason.HttpCertificateBroken, "tls.key is not the key");
     }
 
     @Test
-    void deletedSecretKeepsTheOldOneAndSaysSo() {
+    void deletedSecretKeepsTheOldCertificateAndWarns() {
         supply(ONE);
-        store.pass();
+        store.reconcile();
         Map<String, Secret> before = new TreeMap<>(store.own);
         store.users.remove("mine");
-        saysAndKeeps(before, ConditionReason.HttpCertificateMissing, "there is no Secret mine");
+        assertWarnsAndKeeps(before, ConditionReason.HttpCertificateMissing, "there is no Secret mine");
     }
 
     @Test
-    void expiredOneIsKeptAndSaidUntilANewOneComes() {
+    void expiredCertificateIsKeptWithAWarningUntilItIsReplaced() {
         supply(ONE);
-        store.pass();
+        store.reconcile();
         Map<String, Secret> before = new TreeMap<>(store.own);
         store.now = NOW.plus(Duration.ofDays(91));
-        saysAndKeeps(before, ConditionReason.HttpCertificateExpired, "has expired");
+        assertWarnsAndKeeps(before, ConditionReason.HttpCertificateExpired, "has expired");
         supply(TWO);
-        assertThat(store.pass().warnings()).isEmpty();
+        assertThat(store.reconcile().warnings()).isEmpty();
         assertThat(store.text("es-http-certs", "tls.crt")).contains(TWO.certificatePem());
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"tls.crt, SecretMissing", "tls.key, SecretMissing", "all, SecretMissing", "broken, InvalidSpec"})
-    void atFirstUseThereMustBeAGoodOne(String lacking, ConditionReason reason) {
+    void firstUseRequiresAValidCertificate(String lacking, ConditionReason reason) {
         store.specify("http: {tls: {secretName: mine}}");
         Map<String, String> texts = new TreeMap<>(texts(ONE));
         texts.remove(lacking);
@@ -105,7 +105,7 @@ class HttpCertificateCopyTest {
         if (!lacking.equals("all")) {
             store.user("mine", texts);
         }
-        Credentials now = store.keep();
+        Credentials now = store.dryRun();
         assertThat(now.problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(reason);
             assertThat(f.message()).contains("spec.http.tls.secretName", "mine").doesNotContain("PRIVATE");
@@ -113,37 +113,37 @@ class HttpCertificateCopyTest {
         assertThat(now.secrets()).noneMatch(s -> s.getMetadata().getName().equals("es-http-certs"));
     }
 
-    /** The nodes serve on with the certificate that the operator issued. */
+    /** The nodes continue to use the certificate that the operator issued. */
     @Test
-    void brokenOneInARunningClusterKeepsTheOperatorsOwn() {
-        store.pass();
+    void brokenSecretInARunningClusterKeepsTheIssuedCertificate() {
+        store.reconcile();
         Map<String, Secret> before = new TreeMap<>(store.own);
         supply(new IssuedCertificate(TWO.certificatePem(), "<html>"));
-        saysAndKeeps(before, ConditionReason.HttpCertificateBroken, "tls.key must be");
+        assertWarnsAndKeeps(before, ConditionReason.HttpCertificateBroken, "tls.key must be");
     }
 
     @Test
-    void damagedCopyIsNoReasonToGoOn() {
+    void damagedCopyIsNotUsedAsAFallback() {
         store.user("es-http-certs", Map.of("tls.crt", "<html>", "tls.key", "k"));
         store.own.put("es-http-certs", store.users.remove("es-http-certs"));
         store.specify("http: {tls: {secretName: mine}}");
-        assertThat(store.keep().problems()).hasSize(1);
+        assertThat(store.dryRun().problems()).hasSize(1);
     }
 
     @Test
     void withoutTheFieldTheOperatorIssuesOneAgain() {
         supply(ONE);
-        store.pass();
+        store.reconcile();
         store.specify("");
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-http-certs", "ca.crt")).isEqualTo(store.text("es-ca", "http.crt"));
-        assertThat(store.keep().pinnedCertificate()).isEmpty();
+        assertThat(store.dryRun().pinnedCertificate()).isEmpty();
         store.specify("http: {tls: {disabled: true}}");
-        assertThat(store.keep().trustedCertificates()).isEmpty();
+        assertThat(store.dryRun().trustedCertificates()).isEmpty();
     }
 
-    private void saysAndKeeps(Map<String, Secret> before, ConditionReason reason, String words) {
-        Credentials now = store.pass();
+    private void assertWarnsAndKeeps(Map<String, Secret> before, ConditionReason reason, String words) {
+        Credentials now = store.reconcile();
         assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).singleElement().satisfies(w -> {
             assertThat(w.reason()).isEqualTo(reason);

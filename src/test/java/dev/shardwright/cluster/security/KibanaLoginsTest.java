@@ -28,7 +28,7 @@ class KibanaLoginsTest {
     void clusterWithoutKibanaHasNoUserForIt() {
         String before = store.text("es-file-realm", "users").orElseThrow();
         assertThat(before).doesNotContain("kibana");
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-file-realm", "users")).contains(before);
     }
 
@@ -36,7 +36,7 @@ class KibanaLoginsTest {
     void kibanaGetsItsRoleAndNoOther() {
         store.kibanas = List.of(kibana);
         login(kibana, Map.of("username", ONE, "password", "first-password"));
-        store.pass();
+        store.reconcile();
         assertThat(hash(ONE)).matches(hash -> PasswordHash.matches("first-password", hash));
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).contains("kibana_system:" + ONE + "\n");
     }
@@ -55,7 +55,7 @@ class KibanaLoginsTest {
                         ONE,
                         "previous-password",
                         "first-password"));
-        store.pass();
+        store.reconcile();
         assertThat(hash(ONE)).matches(hash -> PasswordHash.matches("first-password", hash));
         assertThat(hash(TWO)).matches(hash -> PasswordHash.matches("second-password", hash));
     }
@@ -65,9 +65,9 @@ class KibanaLoginsTest {
     void deletedSecretDoesNotLockOutRunningPods() {
         store.kibanas = List.of(kibana);
         login(kibana, Map.of("username", ONE, "password", "first-password"));
-        store.pass();
+        store.reconcile();
         store.users.clear();
-        store.pass();
+        store.reconcile();
         assertThat(hash(ONE)).matches(hash -> PasswordHash.matches("first-password", hash));
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).contains("kibana_system:" + ONE + "\n");
     }
@@ -77,13 +77,13 @@ class KibanaLoginsTest {
     void whilePodsAreReplacedTheFirstUserStays() {
         store.kibanas = List.of(kibana);
         login(kibana, Map.of("username", ONE, "password", "first-password"));
-        store.pass();
+        store.reconcile();
         reconciling("True");
         login(kibana, Map.of("username", TWO, "password", "second-password"));
-        store.pass();
+        store.reconcile();
         assertThat(hash(ONE)).matches(hash -> PasswordHash.matches("first-password", hash));
         reconciling("False");
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-file-realm", "users").orElseThrow())
                 .contains(TWO)
                 .doesNotContain(ONE);
@@ -95,21 +95,21 @@ class KibanaLoginsTest {
     }
 
     @Test
-    void userGoesWithItsKibana() {
+    void userIsRemovedWithItsKibana() {
         store.kibanas = List.of(kibana);
         login(kibana, Map.of("username", ONE, "password", "first-password"));
-        store.pass();
+        store.reconcile();
         store.kibanas = List.of();
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-file-realm", "users").orElseThrow()).doesNotContain("kibana");
     }
 
-    /** Otherwise somebody who may create Secrets could choose the password of a user. */
+    /** Otherwise anyone who may create Secrets could choose the password of a user. */
     @Test
-    void secretOfSomebodyElseGivesNobodyAccess() {
+    void secretWithAnotherOwnerGrantsNoAccess() {
         store.kibanas = List.of(kibana);
         login(kibana("another uid"), Map.of("username", ONE, "password", "first-password"));
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-file-realm", "users").orElseThrow()).doesNotContain("kibana");
     }
 
@@ -119,7 +119,7 @@ class KibanaLoginsTest {
         login(
                 kibana,
                 Map.of("username", "elastic", "password", "mine", "previous-username", ONE, "previous-password", "é"));
-        assertThat(store.pass().problems()).isEmpty();
+        assertThat(store.reconcile().problems()).isEmpty();
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).doesNotContain("kibana_system");
     }
 
@@ -127,7 +127,7 @@ class KibanaLoginsTest {
     void namesOfTheseUsersAreReserved() {
         store.specify("auth: {users: [{secretName: mine}]}");
         store.user("mine", Map.of("username", ONE, "password", "mine-mine", "roles", "superuser"));
-        assertThat(store.keep().problems()).singleElement().satisfies(flaw -> assertThat(flaw.message())
+        assertThat(store.dryRun().problems()).singleElement().satisfies(problem -> assertThat(problem.message())
                 .contains("Secret mine", "reserved", "use another name"));
     }
 

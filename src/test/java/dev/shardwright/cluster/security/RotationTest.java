@@ -29,13 +29,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Guarantee 9, step by step: a new authority is trusted everywhere before it signs, an old one until nothing is its own. */
+/** Guarantee 9: all nodes trust a new authority before it signs, and trust the old one until it is no longer used. */
 class RotationTest {
     private final Store store = new Store();
 
     @BeforeEach
     void running() {
-        store.pass();
+        store.reconcile();
         everyNodeReads();
     }
 
@@ -45,14 +45,14 @@ class RotationTest {
         String leaf = store.text("es-transport-certs", "tls.crt").orElseThrow();
         store.specify("certificates: {rotationTrigger: a}");
 
-        assertThat(store.pass().rotating()).isTrue();
+        assertThat(store.reconcile().rotating()).isTrue();
         String next = store.text("es-ca", "next-transport.crt").orElseThrow();
         assertThat(store.text("es-transport-certs", "ca.crt")).contains(before + next);
         assertThat(store.text("es-transport-certs", "tls.crt")).contains(leaf);
-        stays();
+        assertUnchangedByReconcile();
 
         everyNodeReads();
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-ca", "transport.crt")).contains(next);
         assertThat(store.text("es-transport-certs", "ca.crt")).contains(next + before);
         assertThat(store.text("es-transport-certs", "tls.crt")).isNotEqualTo(Optional.of(leaf));
@@ -64,15 +64,15 @@ class RotationTest {
                         "http.key",
                         "previous-transport.crt",
                         "previous-http.crt");
-        stays();
+        assertUnchangedByReconcile();
 
         everyNodeReads();
-        assertThat(store.pass().rotating()).isFalse();
+        assertThat(store.reconcile().rotating()).isFalse();
         assertThat(store.text("es-transport-certs", "ca.crt")).contains(next);
         assertThat(store.own.get("es-ca").getData())
                 .containsOnlyKeys("transport.crt", "transport.key", "http.crt", "http.key");
         everyNodeReads();
-        stays();
+        assertUnchangedByReconcile();
     }
 
     /** Clients of the HTTP port and the operator itself trust both while nodes change over. */
@@ -80,62 +80,62 @@ class RotationTest {
     void httpAuthorityOverlapsToo() {
         String before = store.text("es-ca", "http.crt").orElseThrow();
         store.specify("certificates: {rotationTrigger: a}");
-        Credentials spreading = store.pass();
+        Credentials spreading = store.reconcile();
         String next = store.text("es-ca", "next-http.crt").orElseThrow();
         assertThat(store.text("es-http-certs", "ca.crt")).contains(before + next);
         assertThat(spreading.trustedCertificates()).containsExactly(before + next);
         everyNodeReads();
-        assertThat(store.pass().trustedCertificates()).containsExactly(next + before);
+        assertThat(store.reconcile().trustedCertificates()).containsExactly(next + before);
         everyNodeReads();
-        assertThat(store.pass().trustedCertificates()).containsExactly(next);
+        assertThat(store.reconcile().trustedCertificates()).containsExactly(next);
     }
 
-    /** An operator that ends between any two writes of any pass, or whose one write fails, goes on correctly. */
-    @ParameterizedTest(name = "step {0} cut after {1} writes")
+    /** The rotation continues correctly if the operator crashes between any two writes. */
+    @ParameterizedTest(name = "crash in step {0} after {1} writes")
     @CsvSource({"1,0", "1,1", "1,2", "1,3", "2,0", "2,1", "2,2", "2,3", "3,0", "3,1", "3,2", "3,3"})
-    void everyCutIsSafe(int step, int writes) {
+    void crashAfterAnyWriteIsSafe(int step, int writes) {
         store.specify("certificates: {rotationTrigger: a}");
         for (int i = 1; i <= 3; i++) {
             if (i == step) {
-                store.write(store.keep().secrets().subList(0, writes));
-                // Some nodes read what stands there now, others don't; then the operator comes back.
-                everyPairTrustsEachOther();
+                store.write(store.dryRun().secrets().subList(0, writes));
+                // Some nodes read the current Secrets, and others do not. Then the operator restarts.
+                assertNodesTrustEachOther();
                 reads(NODES.get(0));
-                everyPairTrustsEachOther();
-                store.pass();
+                assertNodesTrustEachOther();
+                store.reconcile();
                 reads(NODES.get(1));
-                everyPairTrustsEachOther();
+                assertNodesTrustEachOther();
             } else {
-                store.pass();
+                store.reconcile();
             }
             everyNodeReads();
         }
-        finishes();
+        assertRotationCompletes();
     }
 
-    /** Writes that fail alone: what comes later is written all the same. */
+    /** One write fails, and the following writes succeed. */
     @ParameterizedTest(name = "step {0} without write {1}")
     @CsvSource({"1,0", "1,1", "1,2", "2,0", "2,1", "2,2", "3,0", "3,1", "3,2"})
     void everyWriteMayFail(int step, int failing) {
         store.specify("certificates: {rotationTrigger: a}");
         for (int i = 1; i <= 3; i++) {
-            List<Secret> secrets = store.keep().secrets();
+            List<Secret> secrets = store.dryRun().secrets();
             for (int s = 0; s < secrets.size(); s++) {
                 if (i != step || s != failing) {
                     store.write(List.of(secrets.get(s)));
                 }
             }
             reads(NODES.get(i));
-            everyPairTrustsEachOther();
-            store.pass();
+            assertNodesTrustEachOther();
+            store.reconcile();
             reads(NODES.get(0));
-            everyPairTrustsEachOther();
+            assertNodesTrustEachOther();
             everyNodeReads();
         }
-        finishes();
+        assertRotationCompletes();
     }
 
-    /** Nodes read when they like, the operator's passes end anywhere, and what it knows is old or nothing. */
+    /** Nodes read at random times, reconciles stop after any write, and the reports of nodes are old or missing. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     @Tag("simulation")
@@ -146,48 +146,48 @@ class RotationTest {
             switch (random.nextInt(4)) {
                 case 0 -> reads(NODES.get(random.nextInt(NODES.size())));
                 case 1 -> store.loaded = Optional.empty();
-                case 2 -> told();
+                case 2 -> reportLoaded();
                 default -> {
-                    List<Secret> secrets = store.keep().secrets();
+                    List<Secret> secrets = store.dryRun().secrets();
                     store.write(secrets.subList(0, random.nextInt(secrets.size() + 1)));
                 }
             }
-            everyPairTrustsEachOther();
+            assertNodesTrustEachOther();
         }
-        finishes();
+        assertRotationCompletes();
     }
 
     @Test
-    void aNodeWithoutProofHoldsEverythingBack() {
+    void nodeThatHasNotConfirmedBlocksTheRotation() {
         store.specify("certificates: {rotationTrigger: a}");
-        store.pass();
+        store.reconcile();
         everyNodeReads();
         Map<String, Set<String>> without = new HashMap<>(store.loaded.orElseThrow());
         without.put("es-data-1", Set.of());
         store.loaded = Optional.of(without);
-        assertThat(rotation(store.pass()))
+        assertThat(rotation(store.reconcile()))
                 .contains("it waits for es-data-1 to trust it", "since " + NOW)
                 .doesNotContain("es-data-0");
         assertThat(phase()).isEqualTo(Authorities.Phase.Spreading);
         everyNodeReads();
-        store.pass();
+        store.reconcile();
         everyNodeReads();
         without = new HashMap<>(store.loaded.orElseThrow());
         without.put(
                 "es-master-2",
                 Set.of(serial(store.text("es-ca", "transport.crt").orElseThrow())));
         store.loaded = Optional.of(without);
-        assertThat(rotation(store.pass())).contains("it waits for es-master-2 to use the new certificates");
+        assertThat(rotation(store.reconcile())).contains("it waits for es-master-2 to use the new certificates");
         assertThat(phase()).isEqualTo(Authorities.Phase.Switched);
     }
 
     @Test
-    void unknownHoldsEverythingBackHoweverLong() {
+    void unknownCertificatesBlockTheRotationWithoutTimeout() {
         store.specify("certificates: {rotationTrigger: a}");
         store.loaded = Optional.empty();
-        store.pass();
+        store.reconcile();
         store.now = NOW.plus(Duration.ofDays(100));
-        assertThat(rotation(store.pass())).contains("it waits for every node");
+        assertThat(rotation(store.reconcile())).contains("it waits for every node");
         assertThat(phase()).isEqualTo(Authorities.Phase.Spreading);
     }
 
@@ -196,86 +196,86 @@ class RotationTest {
     void withoutAnyNodeNothingHasToBeWaitedFor() {
         store.specify("certificates: {rotationTrigger: a}");
         store.loaded = Optional.of(Map.of());
-        store.pass();
-        store.pass();
+        store.reconcile();
+        store.reconcile();
         assertThat(phase()).isEqualTo(Authorities.Phase.Switched);
-        store.pass();
+        store.reconcile();
         assertThat(phase()).isEqualTo(Authorities.Phase.Stable);
     }
 
     @Test
-    void nodesThatDoNotPresentANewHttpCertificateYetHoldTheOldAuthority() {
+    void oldAuthorityStaysUntilNodesUseTheNewHttpCertificate() {
         store.specify("certificates: {rotationTrigger: a}");
-        store.pass();
+        store.reconcile();
         everyNodeReads();
-        store.pass();
+        store.reconcile();
         Set<String> transportOnly =
                 Set.of(serial(store.text("es-transport-certs", "tls.crt").orElseThrow()));
         store.loaded = Optional.of(Map.of("es-data-0", transportOnly));
-        store.pass();
+        store.reconcile();
         assertThat(phase()).isEqualTo(Authorities.Phase.Switched);
         store.specify("certificates: {rotationTrigger: a}\nhttp: {tls: {disabled: true}}");
-        store.pass();
+        store.reconcile();
         assertThat(phase()).as("no HTTP certificate, nothing to wait for").isEqualTo(Authorities.Phase.Stable);
     }
 
     @Test
     void secondTriggerWaitsForTheFirstToEnd() {
         store.specify("certificates: {rotationTrigger: a}");
-        store.pass();
+        store.reconcile();
         String first = store.text("es-ca", "next-transport.crt").orElseThrow();
         store.specify("certificates: {rotationTrigger: b}");
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-ca", "next-transport.crt")).contains(first);
         everyNodeReads();
-        store.pass();
+        store.reconcile();
         everyNodeReads();
-        store.pass();
+        store.reconcile();
         assertThat(phase()).isEqualTo(Authorities.Phase.Stable);
         assertThat(store.text("es-ca", "transport.crt")).contains(first);
-        store.pass();
+        store.reconcile();
         assertThat(phase()).isEqualTo(Authorities.Phase.Spreading);
         assertThat(store.own.get("es-ca").getMetadata().getAnnotations()).containsEntry(Labels.ROTATION_TRIGGER, "b");
         everyNodeReads();
-        finishes();
+        assertRotationCompletes();
     }
 
     @Test
-    void triggerOfANewClusterAndOneThatIsTakenAwayReplaceNothing() {
+    void initialOrRemovedTriggerStartsNoRotation() {
         Store fresh = new Store();
         fresh.specify("certificates: {rotationTrigger: a}");
-        fresh.pass();
-        assertThat(fresh.pass().rotating()).isFalse();
+        fresh.reconcile();
+        assertThat(fresh.reconcile().rotating()).isFalse();
         fresh.specify("");
-        assertThat(fresh.pass().rotating()).isFalse();
+        assertThat(fresh.reconcile().rotating()).isFalse();
         fresh.specify("certificates: {rotationTrigger: a}");
-        assertThat(fresh.pass().rotating()).isFalse();
+        assertThat(fresh.reconcile().rotating()).isFalse();
         fresh.specify("certificates: {rotationTrigger: b}");
-        assertThat(fresh.pass().rotating()).isTrue();
+        assertThat(fresh.reconcile().rotating()).isTrue();
     }
 
     @Test
-    void authorityIsReplacedInItsLastThird() {
+    void authorityIsReplacedInTheLastThirdOfItsValidity() {
         store.now = NOW.plus(Duration.ofDays(2400));
-        assertThat(store.pass().rotating()).isFalse();
+        assertThat(store.reconcile().rotating()).isFalse();
         store.now = NOW.plus(Duration.ofDays(2440));
-        assertThat(store.pass().rotating()).isTrue();
+        assertThat(store.reconcile().rotating()).isTrue();
         everyNodeReads();
-        store.pass();
+        store.reconcile();
         everyNodeReads();
-        assertThat(store.pass().rotating()).isFalse();
-        assertThat(store.pass().rotating())
-                .as("the new one has all its life before it")
+        assertThat(store.reconcile().rotating()).isFalse();
+        assertThat(store.reconcile().rotating())
+                .as("the new authority is not due for replacement")
                 .isFalse();
     }
 
-    /** A replacement that nobody could prove for years: nothing is torn apart, and it is said. */
+    /** The nodes have not confirmed a rotation for years. The operator keeps the certificates and reports a warning. */
     @Test
-    void expiredAuthorityIsSaidAndReplacedByNobodyElse() {
+    void expiredAuthorityIsReportedAndCertificatesAreKept() {
         store.loaded = Optional.empty();
         store.now = NOW.plus(Duration.ofDays(3700));
         String leaf = store.text("es-transport-certs", "tls.crt").orElseThrow();
-        assertThat(store.pass().warnings()).extracting(Problem::reason).contains(ConditionReason.AuthorityExpired);
+        assertThat(store.reconcile().warnings()).extracting(Problem::reason).contains(ConditionReason.AuthorityExpired);
         assertThat(store.text("es-transport-certs", "tls.crt")).contains(leaf);
     }
 
@@ -283,7 +283,7 @@ class RotationTest {
     @ValueSource(strings = {"next-transport.key", "next-http.crt", "transport.key"})
     void authoritiesDamagedWhileSpreadingAreLeftAlone(String key) {
         store.specify("certificates: {rotationTrigger: a}");
-        store.pass();
+        store.reconcile();
         everyNodeReads();
         Map<String, String> data = new HashMap<>(store.own.get("es-ca").getData());
         data.remove(key);
@@ -291,29 +291,29 @@ class RotationTest {
                 "es-ca",
                 new SecretBuilder(store.own.get("es-ca")).withData(data).build());
         Map<String, Secret> before = new TreeMap<>(store.own);
-        assertThat(store.pass().warnings()).extracting(Problem::reason).contains(ConditionReason.AuthorityLost);
+        assertThat(store.reconcile().warnings()).extracting(Problem::reason).contains(ConditionReason.AuthorityLost);
         assertThat(store.own).isEqualTo(before);
     }
 
     @Test
-    void statusTellsEndAndAuthorityOfEachCertificate() {
-        assertThat(store.pass().certificates())
+    void statusListsCertificatesAndAuthoritiesWithTheirExpiry() {
+        assertThat(store.reconcile().certificates())
                 .extracting(CertificateStatus::name)
                 .containsExactly("transport", "transport-ca", "http", "http-ca");
-        assertThat(store.pass().certificates().getFirst())
+        assertThat(store.reconcile().certificates().getFirst())
                 .isEqualTo(new CertificateStatus(
                         "transport", NOW.plus(Duration.ofDays(365)).toString(), null));
     }
 
-    /** What each node has read: certificate and trusted authorities of the transport port, and serials of all. */
+    /** What a node has loaded: its transport certificate, its trusted authorities, and all serial numbers. */
     private record Read(String leaf, String trust, Set<String> serials) {}
 
     private final Map<String, Read> nodes = new LinkedHashMap<>();
 
     private void everyNodeReads() {
         NODES.forEach(this::reads);
-        told();
-        everyPairTrustsEachOther();
+        reportLoaded();
+        assertNodesTrustEachOther();
     }
 
     private void reads(String node) {
@@ -328,32 +328,32 @@ class RotationTest {
                         pems(all).stream().map(RotationTest::serial).collect(Collectors.toSet())));
     }
 
-    private void told() {
+    private void reportLoaded() {
         store.loaded = Optional.of(nodes.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().serials())));
     }
 
-    private void everyPairTrustsEachOther() {
+    private void assertNodesTrustEachOther() {
         nodes.forEach((one, a) -> nodes.forEach((other, b) -> assertThat(pems(b.trust()))
                 .as(other + " trusts " + one)
                 .anyMatch(ca -> SignedBy.signed(ca, a.leaf()))));
     }
 
-    private void stays() {
+    private void assertUnchangedByReconcile() {
         Map<String, Secret> before = new TreeMap<>(store.own);
-        store.pass();
+        store.reconcile();
         assertThat(store.own).isEqualTo(before);
     }
 
-    private void finishes() {
+    private void assertRotationCompletes() {
         for (int i = 0; i < 4; i++) {
-            store.pass();
+            store.reconcile();
             everyNodeReads();
         }
         assertThat(phase()).isEqualTo(Authorities.Phase.Stable);
         assertThat(store.text("es-transport-certs", "ca.crt")).isEqualTo(store.text("es-ca", "transport.crt"));
         assertThat(store.own.get("es-ca").getMetadata().getAnnotations()).containsKey(Labels.ROTATION_TRIGGER);
-        stays();
+        assertUnchangedByReconcile();
     }
 
     private Authorities.Phase phase() {

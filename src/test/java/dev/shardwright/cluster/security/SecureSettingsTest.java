@@ -27,41 +27,41 @@ class SecureSettingsTest {
     private final Store store = new Store();
 
     @Test
-    void withoutAnyThereIsNoSecretAndNoGeneration() {
-        assertThat(store.pass().secureSettingsGeneration()).isEmpty();
+    void withoutSettingsThereIsNoSecretAndNoGeneration() {
+        assertThat(store.reconcile().secureSettingsGeneration()).isEmpty();
         assertThat(store.own).doesNotContainKey(NAME);
     }
 
     @Test
-    void allSecretsBecomeOne() {
-        both();
-        assertThat(store.pass().secureSettingsGeneration()).hasValue(1);
+    void allSecretsAreMerged() {
+        specifyTwoSecrets();
+        assertThat(store.reconcile().secureSettingsGeneration()).hasValue(1);
         assertThat(store.own.get(NAME).getData()).containsOnlyKeys("s3.client.default.access_key", "x.y", "x.Z-1_2");
         assertThat(store.text(NAME, "x.y")).contains("two");
         for (int i = 0; i < 3; i++) {
             Map<String, Secret> before = new TreeMap<>(store.own);
-            assertThat(store.pass().secureSettingsGeneration()).hasValue(1);
+            assertThat(store.reconcile().secureSettingsGeneration()).hasValue(1);
             assertThat(store.own).isEqualTo(before);
         }
     }
 
     @Test
-    void valuesThatAreNoTextStayWhatTheyAre() {
-        both();
+    void binaryValuesAreUnchanged() {
+        specifyTwoSecrets();
         String bytes = Base64.getEncoder().encodeToString(new byte[] {0, -1, -128, 10});
         store.users.put(
                 "a",
                 new SecretBuilder(store.users.get("a"))
                         .addToData("k.p12", bytes)
                         .build());
-        store.pass();
+        store.reconcile();
         assertThat(store.own.get(NAME).getData()).containsEntry("k.p12", bytes);
     }
 
     @Test
     void eachChangeOfTheContentIsOneGeneration() {
-        both();
-        store.pass();
+        specifyTwoSecrets();
+        store.reconcile();
         store.user("b", Map.of("x.y", "changed", "x.Z-1_2", "three"));
         generationIs(2);
         store.user("b", Map.of("x.y", "changed"));
@@ -72,14 +72,14 @@ class SecureSettingsTest {
         generationIs(5);
         assertThat(store.own.get(NAME).getData()).isEmpty();
         generationIs(5);
-        both();
+        specifyTwoSecrets();
         generationIs(6);
     }
 
     @Test
     void otherNamesAndAnotherOrderOfTheSecretsAreNoChange() {
-        both();
-        store.pass();
+        specifyTwoSecrets();
+        store.reconcile();
         store.specify("secureSettings: [{secretName: b}, {secretName: a}]");
         generationIs(1);
         store.users.put("c", store.users.get("a"));
@@ -88,21 +88,21 @@ class SecureSettingsTest {
     }
 
     @Test
-    void killBetweenMakingAndWritingLosesNoGeneration() {
-        both();
-        store.pass();
+    void crashBeforeTheWriteLosesNoGeneration() {
+        specifyTwoSecrets();
+        store.reconcile();
         store.user("b", Map.of("x.y", "changed"));
-        assertThat(store.keep().secureSettingsGeneration()).hasValue(2);
-        assertThat(store.keep().secureSettingsGeneration())
+        assertThat(store.dryRun().secureSettingsGeneration()).hasValue(2);
+        assertThat(store.dryRun().secureSettingsGeneration())
                 .as("nothing was written")
                 .hasValue(2);
         generationIs(2);
     }
 
     @Test
-    void whatSomebodyChangedInTheMergedOneIsPutRightUnderANewGeneration() {
-        both();
-        store.pass();
+    void manualChangeOfTheMergedSecretIsRevertedInANewGeneration() {
+        specifyTwoSecrets();
+        store.reconcile();
         store.own.put(
                 NAME, new SecretBuilder(store.own.get(NAME)).withData(Map.of()).build());
         generationIs(2);
@@ -112,11 +112,11 @@ class SecureSettingsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({"keystore.seed", "cluster.name", "bootstrap.password", ".a.b", "a..b", "a.b.", "a b", "ä.b"})
     void keyThatCannotBeASettingIsNamed(String key) {
-        both();
-        store.pass();
+        specifyTwoSecrets();
+        store.reconcile();
         Secret before = store.own.get(NAME);
         store.user("b", Map.of(key, "secret-value", "x.y", "changed"));
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(ConditionReason.InvalidSpec);
             assertThat(f.message())
@@ -128,26 +128,26 @@ class SecureSettingsTest {
         assertThat(now.secureSettingsGeneration()).hasValue(1);
     }
 
-    /** An earlier operator accepted it. To take it out of the keystore would restart the nodes. */
+    /** An earlier operator accepted this entry. Its removal from the keystore would restart the nodes. */
     @Test
     void passwordWithoutEffectStaysInAKeystoreThatHasIt() {
-        both();
-        store.pass();
+        specifyTwoSecrets();
+        store.reconcile();
         store.own.put(
                 NAME,
                 new SecretBuilder(store.own.get(NAME))
                         .addToData("bootstrap.password", "eA==")
                         .build());
         store.user("b", Map.of("x.y", "two", "x.Z-1_2", "three", "bootstrap.password", "x"));
-        assertThat(store.pass().problems()).isEmpty();
+        assertThat(store.reconcile().problems()).isEmpty();
         generationIs(1);
     }
 
     @Test
     void keyInTwoSecretsIsNamed() {
-        both();
+        specifyTwoSecrets();
         store.user("b", Map.of("s3.client.default.access_key", "other"));
-        Credentials now = store.keep();
+        Credentials now = store.dryRun();
         assertThat(now.problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .contains("s3.client.default.access_key", "Secret a", "Secret b")
                 .doesNotContain("other"));
@@ -157,19 +157,19 @@ class SecureSettingsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({"gone, there is no Secret b", "empty, Secret b is empty"})
     void missingSecretStopsTheFirstUseAndLaterOnlyWarns(String how, String words) {
-        both();
+        specifyTwoSecrets();
         Secret good = store.users.get("b");
         lose(how);
-        assertThat(store.keep().problems()).singleElement().satisfies(f -> {
+        assertThat(store.dryRun().problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(ConditionReason.SecretMissing);
             assertThat(f.message()).startsWith("spec.secureSettings: ").contains(words);
         });
         store.users.put("b", good);
-        store.pass();
+        store.reconcile();
         Secret merged = store.own.get(NAME);
         lose(how);
         store.user("a", Map.of("s3.client.default.access_key", "changed"));
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).singleElement().satisfies(w -> {
             assertThat(w.reason()).isEqualTo(ConditionReason.SecureSettingsMissing);
@@ -181,9 +181,9 @@ class SecureSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"x", "-1", "0", "99999999999"})
-    void damagedNumberBeginsAnew(String number) {
-        both();
-        store.pass();
+    void invalidGenerationIsResetToOne(String number) {
+        specifyTwoSecrets();
+        store.reconcile();
         store.own.put(
                 NAME,
                 new SecretBuilder(store.own.get(NAME))
@@ -196,9 +196,9 @@ class SecureSettingsTest {
     }
 
     @Test
-    void annotationsGiveNothingAway() {
-        both();
-        store.pass();
+    void annotationsAndToStringRevealNoSecret() {
+        specifyTwoSecrets();
+        store.reconcile();
         assertThat(store.own.get(NAME).getMetadata().getAnnotations()).isEqualTo(Map.of(Labels.GENERATION, "1"));
         SecureSettings merged = SecureSettings.merge(
                 store.cluster,
@@ -227,10 +227,10 @@ class SecureSettingsTest {
         "cluster.remote.archive.credentials,    true",
         "cluster.remote.a.b.credentials,        false",
     })
-    void runningNodesTakeUpKeysOfRepositoriesAndRemoteClustersOnly(String key, boolean taken) {
+    void runningNodesReloadOnlyKeysOfRepositoriesAndRemoteClusters(String key, boolean reloaded) {
         store.reload = true;
-        both();
-        assertThat(store.pass().secureSettingsGeneration())
+        specifyTwoSecrets();
+        assertThat(store.reconcile().secureSettingsGeneration())
                 .as("the first ones have to be mounted")
                 .hasValue(1);
         for (Map<String, String> content : List.of(
@@ -240,12 +240,12 @@ class SecureSettingsTest {
             store.user("a", Map.of());
             store.specify("secureSettings: [{secretName: b}]");
             store.user("b", Map.of("x.y", "two", "x.Z-1_2", "three"));
-            store.pass();
-            int before = store.pass().secureSettingsGeneration().getAsInt();
+            store.reconcile();
+            int before = store.reconcile().secureSettingsGeneration().getAsInt();
             store.user("b", content);
-            store.pass();
-            int after = store.keep().secureSettingsGeneration().getAsInt();
-            if (taken || !content.containsKey(key)) {
+            store.reconcile();
+            int after = store.dryRun().secureSettingsGeneration().getAsInt();
+            if (reloaded || !content.containsKey(key)) {
                 assertThat(after).isEqualTo(before);
             } else {
                 assertThat(after).isGreaterThan(before);
@@ -255,18 +255,18 @@ class SecureSettingsTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({"7.17.29, false", "8.12.2, false", "8.13.0, true"})
-    void keysOfRemoteClustersAreTakenUpByNewVersions(String version, boolean taken) {
+    void keysOfRemoteClustersAreReloadedByNewVersions(String version, boolean reloaded) {
         store.reload = true;
         store.cluster = Fixtures.cluster(
                 Fixtures.SPEC.replace("8.19.21", version) + "\n" + "secureSettings: [{secretName: a}]");
         store.user("a", Map.of("cluster.remote.archive.credentials", "one"));
-        store.pass();
+        store.reconcile();
         store.user("a", Map.of("cluster.remote.archive.credentials", "two"));
-        assertThat(store.pass().secureSettingsChange().isPresent()).isEqualTo(taken);
+        assertThat(store.reconcile().secureSettingsChange().isPresent()).isEqualTo(reloaded);
     }
 
     @Test
-    void changeThatRunningNodesTakeUpIsTold() {
+    void reloadableChangeIsRecordedInAnnotations() {
         changed("s3.client.default.access_key", "new");
         SecureSettingsChange change = new SecureSettingsChange(2, Fixtures.NOW);
         assertThat(store.own.get(NAME).getMetadata().getAnnotations())
@@ -277,36 +277,36 @@ class SecureSettingsTest {
         store.now = Fixtures.NOW.plusSeconds(100);
         store.reload = false;
         for (int i = 0; i < 3; i++) {
-            Credentials now = store.pass();
+            Credentials now = store.reconcile();
             assertThat(now.secureSettingsGeneration()).hasValue(1);
             assertThat(now.secureSettingsChange())
-                    .as("the same pass after pass")
+                    .as("the same in every reconcile")
                     .contains(change);
         }
         assertThat(change.mark()).isNotEqualTo(new SecureSettingsChange(2, Fixtures.NOW.plusSeconds(1)).mark());
     }
 
     @Test
-    void changeThatNeedsARestartCarriesTheOthers() {
+    void changeThatNeedsARestartIncludesReloadableChanges() {
         changed("s3.client.default.access_key", "new");
         store.user("b", Map.of("x.y", "changed", "x.Z-1_2", "three"));
         store.user("a", Map.of("s3.client.default.access_key", "newer"));
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.secureSettingsGeneration()).hasValue(3);
         assertThat(now.secureSettingsChange()).isEmpty();
     }
 
     @Test
-    void withoutLeaveEveryChangeIsForARestart() {
-        both();
-        store.pass();
+    void withReloadDisabledEveryChangeNeedsARestart() {
+        specifyTwoSecrets();
+        store.reconcile();
         store.user("a", Map.of("s3.client.default.access_key", "new"));
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.secureSettingsGeneration()).hasValue(2);
         assertThat(now.secureSettingsChange()).isEmpty();
     }
 
-    /** An unknown is no proof: pods are made anew, and have it all. */
+    /** If the annotations are invalid, the pods are restarted, so that they have all settings. */
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "restart-generation, x",
@@ -315,7 +315,7 @@ class SecureSettingsTest {
         "restart-generation, 0",
         "changed-at,         yesterday"
     })
-    void damagedRecordOfAChangeMakesPodsAnew(String key, String value) {
+    void damagedRecordOfAChangeRestartsPods(String key, String value) {
         changed("s3.client.default.access_key", "new");
         store.own.put(
                 NAME,
@@ -324,20 +324,20 @@ class SecureSettingsTest {
                         .addToAnnotations(Names.GROUP + "/" + key, value)
                         .endMetadata()
                         .build());
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.secureSettingsGeneration()).hasValue(2);
         assertThat(now.secureSettingsChange()).isEmpty();
     }
 
     private void changed(String key, String value) {
         store.reload = true;
-        both();
-        store.pass();
+        specifyTwoSecrets();
+        store.reconcile();
         store.user("a", Map.of(key, value));
-        assertThat(store.pass().secureSettingsChange()).isPresent();
+        assertThat(store.reconcile().secureSettingsChange()).isPresent();
     }
 
-    private void both() {
+    private void specifyTwoSecrets() {
         store.specify(BOTH);
         store.user("a", Map.of("s3.client.default.access_key", "one"));
         store.user("b", Map.of("x.y", "two", "x.Z-1_2", "three"));
@@ -351,9 +351,9 @@ class SecureSettingsTest {
     }
 
     private void generationIs(int expected) {
-        List<Problem> flaws = store.keep().problems();
-        assertThat(flaws).isEmpty();
-        assertThat(store.pass().secureSettingsGeneration()).hasValue(expected);
+        List<Problem> problems = store.dryRun().problems();
+        assertThat(problems).isEmpty();
+        assertThat(store.reconcile().secureSettingsGeneration()).hasValue(expected);
         assertThat(store.own.get(NAME).getMetadata().getAnnotations())
                 .containsEntry(Labels.GENERATION, String.valueOf(expected));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Java's own opinion on who signed what. */
+/** Verifies certificate signatures with the JDK. */
 final class SignedBy {
     private static final Map<List<String>, Boolean> KNOWN = new ConcurrentHashMap<>();
 

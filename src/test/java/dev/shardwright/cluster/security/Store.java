@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The Secrets of one cluster, and passes of the operator over them. Its users are there already. */
+/** The Secrets of one cluster, and reconciles of them. The Secrets of the built-in users already exist. */
 final class Store {
-    /** Hashing passwords takes its time: once is enough. */
+    /** Created once, because hashing passwords is slow. */
     private static final List<Secret> USERS = usersOnly();
 
-    private final CredentialsManager keeper = new CredentialsManager();
+    private final CredentialsManager manager = new CredentialsManager();
 
     ElasticCluster cluster = Fixtures.cluster();
     Instant now = NOW;
@@ -34,14 +34,14 @@ final class Store {
         write(USERS);
     }
 
-    /** A pass of a keeper for a cluster without repositories and Kibanas. */
-    static Credentials keep(
-            CredentialsManager keeper,
+    /** Runs one reconcile without writes, for a cluster without repositories and Kibanas. */
+    static Credentials dryRun(
+            CredentialsManager manager,
             ElasticCluster cluster,
             Map<String, Secret> stored,
             Map<String, Secret> users,
             Instant now) {
-        return keeper.reconcile(
+        return manager.reconcile(
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
@@ -54,7 +54,7 @@ final class Store {
     }
 
     private static List<Secret> usersOnly() {
-        return keep(new CredentialsManager(), Fixtures.cluster(), Map.of(), Map.of(), NOW).secrets().stream()
+        return dryRun(new CredentialsManager(), Fixtures.cluster(), Map.of(), Map.of(), NOW).secrets().stream()
                 .filter(s -> s.getMetadata().getName().matches("es-.*-user|es-file-realm"))
                 .toList();
     }
@@ -66,8 +66,8 @@ final class Store {
         cluster = Fixtures.clusterWith(fields);
     }
 
-    Credentials keep() {
-        return keeper.reconcile(
+    Credentials dryRun() {
+        return manager.reconcile(
                 cluster,
                 name -> Optional.ofNullable(own.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
@@ -79,9 +79,9 @@ final class Store {
                 now);
     }
 
-    /** A whole pass: everything is written. */
-    Credentials pass() {
-        Credentials credentials = keep();
+    /** Runs one reconcile, including all writes. */
+    Credentials reconcile() {
+        Credentials credentials = dryRun();
         write(credentials.secrets());
         return credentials;
     }

@@ -33,7 +33,7 @@ class StatusGateTest {
     }
 
     @Test
-    void smallStepsAreWrittenTogetherALittleLater() {
+    void minorChangesAreDelayedAndWrittenTogether() {
         var before = status("1/5", "False", "x");
         decide(Optional.empty(), before, 0);
         assertThat(decide(Optional.of(before), status("2/5", "False", "x"), 4))
@@ -44,7 +44,7 @@ class StatusGateTest {
     }
 
     @Test
-    void turnsAreWrittenAtOnce() {
+    void conditionChangesAreWrittenImmediately() {
         var before = status("1/5", "False", "x");
         decide(Optional.empty(), before, 0);
         assertThat(decide(Optional.of(before), status("5/5", "True", "x"), 1)).isEqualTo(new Decision.Write());
@@ -75,7 +75,7 @@ class StatusGateTest {
     }
 
     @Test
-    void clustersAreApart() {
+    void clustersAreIndependent() {
         decide(Optional.empty(), status("1/5", "False", "x"), 0);
         assertThat(gate.decide(
                         new ResourceID("other", "ns"),
@@ -89,11 +89,11 @@ class StatusGateTest {
     }
 
     @Test
-    void eventsTellTurnsOnly() {
+    void onlySignificantConditionChangesAreEvents() {
         Condition unready = condition("Ready", "False", "NotFormed");
         Condition ready = condition("Ready", "True", "AllNodesReady");
         assertThat(EventReport.changedConditions(List.of(), List.of(unready)))
-                .as("not yet ready is no news")
+                .as("a new cluster that is not ready causes no event")
                 .isEmpty();
         assertThat(EventReport.changedConditions(List.of(unready), List.of(ready)))
                 .containsExactly(ready);

@@ -46,10 +46,10 @@ class StatusReportTest {
     @Test
     void settledClusterIsReady() {
         ElasticClusterStatus status = status(cluster, World.settled(cluster));
-        is(status, "Ready", "True", "AllNodesReady");
-        is(status, "Bootstrapped", "True", "Formed");
-        is(status, "Reconciling", "False", "Done");
-        is(status, "Stalled", "False", "NoActionNeeded");
+        assertCondition(status, "Ready", "True", "AllNodesReady");
+        assertCondition(status, "Bootstrapped", "True", "Formed");
+        assertCondition(status, "Reconciling", "False", "Done");
+        assertCondition(status, "Stalled", "False", "NoActionNeeded");
         assertThat(status.health()).isEqualTo("green");
         assertThat(status.nodes()).isEqualTo("5/5");
         assertThat(status.version()).isEqualTo("8.19.21");
@@ -70,11 +70,11 @@ class StatusReportTest {
                 .pod(Pods.of(fresh, "master", 0).running().build())
                 .facts(new ElasticsearchFacts(
                         Optional.empty(),
-                        Fixtures.trouble(FailureKind.NO_MASTER).pollFailure()));
+                        Fixtures.failedPoll(FailureKind.NO_MASTER).pollFailure()));
         ElasticClusterStatus status = status(fresh, world);
-        is(status, "Ready", "False", "NotFormed");
-        is(status, "Bootstrapped", "False", "Forming");
-        is(status, "Reconciling", "True", "ChangesPending");
+        assertCondition(status, "Ready", "False", "NotFormed");
+        assertCondition(status, "Bootstrapped", "False", "Forming");
+        assertCondition(status, "Reconciling", "True", "ChangesPending");
         assertThat(condition(status, "Ready").getMessage()).contains("elect", "es-master-0");
         assertThat(status.health()).isEqualTo("unknown");
         assertThat(status.bootstrap()).isEqualTo(new BootstrapStatus(BootstrapStatus.State.Forming, MASTERS, null));
@@ -84,15 +84,19 @@ class StatusReportTest {
     void changeIsDoneWhenNothingOfItIsLeftInElasticsearch() {
         World drained = World.settled(cluster)
                 .facts(Answer.of(cluster).draining("es-old-7").facts());
-        is(status(cluster, drained), "Reconciling", "False", "Done");
+        assertCondition(status(cluster, drained), "Reconciling", "False", "Done");
 
         cluster.setStatus(status(cluster, World.settledWithout(cluster, "es-data-1")));
-        is(status(cluster, drained), "Reconciling", "True", "ChangesPending");
-        is(status(cluster, World.settled(cluster).facts(Answer.of(cluster).facts())), "Reconciling", "False", "Done");
+        assertCondition(status(cluster, drained), "Reconciling", "True", "ChangesPending");
+        assertCondition(
+                status(cluster, World.settled(cluster).facts(Answer.of(cluster).facts())),
+                "Reconciling",
+                "False",
+                "Done");
     }
 
     @Test
-    void formedMomentIsKept() {
+    void completionTimeOfTheBootstrapIsKept() {
         ElasticCluster fresh = Fixtures.forming(Fixtures.cluster());
         World world = World.settled(fresh).offer(MASTERS);
         assertThat(status(fresh, world).bootstrap().completedAt()).isEqualTo(NOW.toString());
@@ -118,21 +122,21 @@ class StatusReportTest {
         "UNEXPECTED, UnexpectedAnswer, an error or an unexpected answer",
         "MALFORMED, UnexpectedAnswer, an error or an unexpected answer",
     })
-    void eachTroubleIsToldApart(FailureKind problem, String reason, String words) {
-        ElasticClusterStatus status = status(cluster, World.settled(cluster).facts(Fixtures.trouble(problem)));
-        is(status, "Ready", "Unknown", reason);
+    void pollFailuresHaveSpecificReasons(FailureKind problem, String reason, String words) {
+        ElasticClusterStatus status = status(cluster, World.settled(cluster).facts(Fixtures.failedPoll(problem)));
+        assertCondition(status, "Ready", "Unknown", reason);
         assertThat(condition(status, "Ready").getMessage()).contains(words);
         assertThat(status.waitingFor()).contains(words);
         assertThat(status.health()).isEqualTo("unknown");
-        assertThat(status.clusterUUID()).as("once known, always known").isEqualTo(UUID);
+        assertThat(status.clusterUUID()).as("the UUID stays in the status").isEqualTo(UUID);
         assertThat(status.version()).isEqualTo("8.19.21");
     }
 
     /** #1447: an error was read as success. */
     @ParameterizedTest
     @EnumSource(FailureKind.class)
-    void troubleIsNeverReady(FailureKind problem) {
-        assertThat(condition(status(cluster, World.settled(cluster).facts(Fixtures.trouble(problem))), "Ready")
+    void failedPollIsNeverReady(FailureKind problem) {
+        assertThat(condition(status(cluster, World.settled(cluster).facts(Fixtures.failedPoll(problem))), "Ready")
                         .getStatus())
                 .isNotEqualTo("True");
     }
@@ -140,15 +144,15 @@ class StatusReportTest {
     @Test
     void redIsNotReadyEvenWithAllNodes() {
         ElasticClusterStatus status = withHealth(Status.RED);
-        is(status, "Ready", "False", "HealthRed");
+        assertCondition(status, "Ready", "False", "HealthRed");
         assertThat(condition(status, "Ready").getMessage())
                 .contains("primary shards are missing", "allocation/explain");
         assertThat(status.health()).isEqualTo("red");
     }
 
-    /** Every cluster is red for a moment after it has formed: nothing that anybody should be warned of. */
+    /** Every cluster is red for a moment after it has formed. This must not cause a warning. */
     @Test
-    void redWithoutAShardMissingIsAStateThatRecovers() {
+    void redWithoutMissingShardsIsStateNotRecovered() {
         Known known = Fixtures.known(UUID, NODES, Status.RED);
         ClusterHealth recovering =
                 new ClusterHealth("es", Status.RED, false, NODES.size(), NODES.size(), 0, 0, 0, 0, 0, 0);
@@ -165,7 +169,7 @@ class StatusReportTest {
                                 known.votes(),
                                 recovering,
                                 known.details()))));
-        is(status, "Ready", "False", "StateNotRecovered");
+        assertCondition(status, "Ready", "False", "StateNotRecovered");
         assertThat(condition(status, "Ready").getMessage()).contains("is recovering the cluster state");
         assertThat(EventReport.changedConditions(List.of(), status.conditions()))
                 .extracting(Condition::getReason)
@@ -173,9 +177,9 @@ class StatusReportTest {
     }
 
     @Test
-    void yellowIsReadyAndSaysWhatIsMissing() {
+    void yellowIsReadyAndReportsMissingReplicas() {
         ElasticClusterStatus status = withHealth(Status.YELLOW);
-        is(status, "Ready", "True", "AllNodesReady");
+        assertCondition(status, "Ready", "True", "AllNodesReady");
         assertThat(condition(status, "Ready").getMessage()).contains("yellow", "2 replicas");
         assertThat(status.health()).isEqualTo("yellow");
     }
@@ -188,36 +192,36 @@ class StatusReportTest {
                         .build())
                 .facts(Fixtures.green(NODES.subList(0, 4)));
         ElasticClusterStatus status = status(cluster, world);
-        is(status, "Ready", "False", "NodesMissing");
-        is(status, "Stalled", "True", "NodesFailing");
+        assertCondition(status, "Ready", "False", "NodesMissing");
+        assertCondition(status, "Stalled", "True", "NodesFailing");
         assertThat(status.nodes()).isEqualTo("4/5");
         assertThat(status.waitingFor()).contains("es-data-1", "no such image");
     }
 
     @Test
-    void podThatFindsNoHostStallsOnlyAfterAWhile() {
+    void unschedulablePodStallsOnlyAfterAWhile() {
         World just = World.settledWithout(cluster, "es-data-1")
                 .pod(Pods.of(cluster, "data", 1)
                         .createdAt(NOW.minusSeconds(29).toString())
                         .unschedulable("no host")
                         .build());
-        is(status(cluster, just), "Stalled", "False", "NoActionNeeded");
+        assertCondition(status(cluster, just), "Stalled", "False", "NoActionNeeded");
         World forLong = World.settledWithout(cluster, "es-data-1")
                 .pod(Pods.of(cluster, "data", 1)
                         .createdAt(NOW.minusSeconds(31).toString())
                         .unschedulable("no host")
                         .build());
-        is(status(cluster, forLong), "Stalled", "True", "NodesUnschedulable");
+        assertCondition(status(cluster, forLong), "Stalled", "True", "NodesUnschedulable");
     }
 
     @Test
-    void problemsStallAndSayThatNothingIsTouched() {
+    void problemsStallAndReportThatNodesAreNotChanged() {
         ElasticCluster wrong = Fixtures.formed(Fixtures.clusterWith("config: {node.name: x}"));
         ElasticClusterStatus status = status(wrong, World.settled(wrong));
-        is(status, "Stalled", "True", "InvalidSpec");
+        assertCondition(status, "Stalled", "True", "InvalidSpec");
         assertThat(condition(status, "Stalled").getMessage())
                 .contains("node.name", "the operator does not change the nodes");
-        is(status, "Ready", "True", "AllNodesReady");
+        assertCondition(status, "Ready", "True", "AllNodesReady");
         assertThat(status.waitingFor()).startsWith("InvalidSpec: ");
     }
 
@@ -226,28 +230,28 @@ class StatusReportTest {
         ElasticCluster fresh = Fixtures.cluster();
         World world = new World(fresh).claim("data", 0, Optional.of(UUID));
         ElasticClusterStatus status = status(fresh, world);
-        is(status, "Ready", "False", "Stopped");
-        is(status, "Stalled", "True", "MastersClaimsMissing");
+        assertCondition(status, "Ready", "False", "Stopped");
+        assertCondition(status, "Stalled", "True", "MastersClaimsMissing");
         assertThat(status.waitingFor()).contains("data-es-data-0");
     }
 
     @Test
-    void failedStepsAreSaid() {
+    void applyFailuresAreReported() {
         ApplyFailure refused = new ApplyFailure(ApplyFailure.Kind.Rejected, "Service x", "Service x: no");
         ElasticClusterStatus status = status(cluster, World.settled(cluster), NOW, List.of(refused));
-        is(status, "Stalled", "True", "Rejected");
+        assertCondition(status, "Stalled", "True", "Rejected");
         ApplyFailure passing = new ApplyFailure(ApplyFailure.Kind.Transient, "Service x", "Service x: busy");
         status = status(cluster, World.settled(cluster), NOW, List.of(passing));
-        is(status, "Stalled", "False", "NoActionNeeded");
-        is(status, "Reconciling", "True", "ChangesPending");
+        assertCondition(status, "Stalled", "False", "NoActionNeeded");
+        assertCondition(status, "Reconciling", "True", "ChangesPending");
         assertThat(status.waitingFor()).isEqualTo("Service x: busy");
     }
 
     @Test
-    void pauseIsSaid() {
+    void pauseIsReported() {
         ElasticCluster paused = Fixtures.formed(Fixtures.clusterWith("paused: true"));
         ElasticClusterStatus status = status(paused, World.settled(paused));
-        is(status, "Reconciling", "False", "Paused");
+        assertCondition(status, "Reconciling", "False", "Paused");
         assertThat(status.waitingFor()).contains("spec.paused");
     }
 
@@ -285,22 +289,22 @@ class StatusReportTest {
     }
 
     @Test
-    void samePictureSameStatus() {
+    void sameObservationGivesTheSameStatus() {
         ElasticClusterStatus first = status(cluster, World.settled(cluster));
         cluster.setStatus(first);
         assertThat(status(cluster, World.settled(cluster), NOW.plusSeconds(5), List.of()))
                 .isEqualTo(first);
     }
 
-    /** ECK #8781 and others: a pass after a restart knows nothing yet, and does not say so for a moment. */
+    /** ECK #8781 and others: after a restart, the operator has no facts yet, and waits before it writes the status. */
     @Test
-    void afterARestartOfTheOperatorNothingIsSaidBeforeElasticsearchWasAsked() {
+    void afterAnOperatorRestartTheStatusWaitsForTheFirstPoll() {
         World unasked = World.settled(cluster).facts(ElasticsearchFacts.NONE);
         assertThat(report(cluster, unasked, NOW, List.of()).isTooEarly()).isTrue();
         assertThat(report(cluster, World.settled(cluster), NOW, List.of()).isTooEarly())
                 .isFalse();
         for (FailureKind problem : FailureKind.values()) {
-            assertThat(report(cluster, World.settled(cluster).facts(Fixtures.trouble(problem)), NOW, List.of())
+            assertThat(report(cluster, World.settled(cluster).facts(Fixtures.failedPoll(problem)), NOW, List.of())
                             .isTooEarly())
                     .isFalse();
         }
@@ -322,7 +326,7 @@ class StatusReportTest {
                 .endTerminated()
                 .build());
         World world = World.settledWithout(cluster, "es-data-1").pod(pod).facts(Fixtures.green(NODES.subList(0, 4)));
-        is(status(cluster, world), "Stalled", "True", "NodesFailing");
+        assertCondition(status(cluster, world), "Stalled", "True", "NodesFailing");
         assertThat(condition(status(cluster, world), "Stalled").getMessage()).contains("es-data-1", "[ancient]");
     }
 
@@ -331,16 +335,16 @@ class StatusReportTest {
         ElasticCluster asking = Fixtures.formed(Fixtures.cluster(Fixtures.SPEC + "update: {check: 9.5.3}\n"));
         World world = World.settled(asking);
         ElasticClusterStatus found = status(asking, world);
-        is(found, "Upgradeable", "True", "NoObstacles");
-        is(found, "Stalled", "False", "NoActionNeeded");
+        assertCondition(found, "Upgradeable", "True", "NoObstacles");
+        assertCondition(found, "Stalled", "False", "NoActionNeeded");
         assertThat(Conditions.find(status(cluster, World.settled(cluster)).conditions(), "Upgradeable"))
                 .isEmpty();
 
         // An operator that has just started has not asked yet.
         world.upgrade(Optional.empty());
-        is(status(asking, world), "Upgradeable", "Unknown", "CheckPending");
+        assertCondition(status(asking, world), "Upgradeable", "Unknown", "CheckPending");
         asking.setStatus(found);
-        is(status(asking, world), "Upgradeable", "True", "NoObstacles");
+        assertCondition(status(asking, world), "Upgradeable", "True", "NoObstacles");
     }
 
     @Test
@@ -349,10 +353,10 @@ class StatusReportTest {
         UpgradeFacts.Index old = new UpgradeFacts.Index("old", 7172999, false, false, true);
         World world = World.settled(cluster).upgrade(Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts(old))));
         ElasticClusterStatus blocked = status(upgraded, world);
-        is(blocked, "Stalled", "True", "UpgradeBlocked");
+        assertCondition(blocked, "Stalled", "True", "UpgradeBlocked");
 
         world.upgrade(Optional.empty());
-        is(status(upgraded, world), "Stalled", "False", "CheckingUpgrade");
+        assertCondition(status(upgraded, world), "Stalled", "False", "CheckingUpgrade");
         upgraded.setStatus(blocked);
         assertThat(status(upgraded, world)).isEqualTo(blocked);
         world.facts(ElasticsearchFacts.NONE);
@@ -363,7 +367,7 @@ class StatusReportTest {
         return status(cluster, World.settled(cluster).facts(Fixtures.facts(Fixtures.known(UUID, NODES, health))));
     }
 
-    private static void is(ElasticClusterStatus status, String type, String value, String reason) {
+    private static void assertCondition(ElasticClusterStatus status, String type, String value, String reason) {
         Condition condition = condition(status, type);
         assertThat(condition.getReason()).as("%s", condition).isEqualTo(reason);
         assertThat(condition.getStatus()).as("%s", condition).isEqualTo(value);
@@ -381,15 +385,15 @@ class StatusReportTest {
             ElasticCluster of, World world, Instant now, List<ApplyFailure> failures) {
         ElasticClusterStatus status = StatusReport.of(report(of, world, now, failures));
         assertThat(status.conditions())
-                .as("each in the table of its condition")
+                .as("each reason belongs to its condition type")
                 .allMatch(c -> ConditionReason.valueOf(c.getReason()).isOf(ConditionType.valueOf(c.getType())));
         return status;
     }
 
     private static ReconcileResult report(ElasticCluster of, World world, Instant now, List<ApplyFailure> failures) {
-        Plan plan = Planner.plan(of, world.see(), now);
-        PollMode interest = plan.nothingLeftBehind() ? PollMode.STEADY : PollMode.ACTIVE;
+        Plan plan = Planner.plan(of, world.observe(), now);
+        PollMode mode = plan.nothingLeftBehind() ? PollMode.STEADY : PollMode.ACTIVE;
         return new ReconcileResult(
-                of, world.see(), plan, List.of(), Fixtures.noCredentials(), failures, interest, Optional.empty(), now);
+                of, world.observe(), plan, List.of(), Fixtures.noCredentials(), failures, mode, Optional.empty(), now);
     }
 }

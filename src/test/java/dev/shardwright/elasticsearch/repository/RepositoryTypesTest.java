@@ -99,7 +99,7 @@ class RepositoryTypesTest {
                 .isFalse();
     }
 
-    /** Buckets of Google have unique names; containers and directories do not. */
+    /** Google bucket names are globally unique; Azure container names and directories are not. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** With another key, Kibana cannot read alerting rules and connectors: keys are never created while there may be some. */
+/**
+ * With another key, Kibana cannot read alerting rules and connectors. No keys are created while such objects may exist.
+ */
 class KeysRuleTest {
     private static final Map<String, String> KEYS = keys("a");
     private static final Map<String, String> OTHERS = keys("b");

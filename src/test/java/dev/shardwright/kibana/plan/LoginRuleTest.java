@@ -29,19 +29,19 @@ class LoginRuleTest {
     }
 
     @Test
-    void passwordOfAPersonGetsTheOtherName() {
+    void manuallySetPasswordGetsTheOtherUserName() {
         assertThat(decide(new Login("kb-1", "mine"), OLD, true, null))
                 .isEqualTo(new LoginRule(new Login("kb-2", "mine"), Optional.of(OLD)));
     }
 
     @Test
-    void nameOfSomebodyElseIsNotUsed() {
+    void foreignUserNameIsNotUsed() {
         assertThat(decide(new Login("elastic", "mine"), OLD, true, null).current())
                 .isEqualTo(new Login("kb-2", "random"));
     }
 
     @Test
-    void oldUserGoesOnlyWhenNoPodHasIt() {
+    void oldUserIsRemovedOnlyWhenNoPodUsesIt() {
         Login next = new Login("kb-2", "next");
         assertThat(decide(next, OLD, true, OLD).previous())
                 .as("pods do not have the new one")

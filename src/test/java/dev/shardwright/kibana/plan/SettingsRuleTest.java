@@ -22,7 +22,7 @@ class SettingsRuleTest {
                 "logging.events.log | 9.5.0 | use logging.appenders",
                 "kibana.index | 8.19.21 | any more"
             })
-    void refusesWithTheWayOut(String setting, String version, String message) {
+    void refusesWithAHelpfulMessage(String setting, String version, String message) {
         assertThat(SettingsRule.problem("spec.config", List.of("a.b", setting), ElasticVersion.parse(version)))
                 .hasValueSatisfying(flaw ->
                         assertThat(flaw.message()).startsWith("spec.config: ").contains(message));

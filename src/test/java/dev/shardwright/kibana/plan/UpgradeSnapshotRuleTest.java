@@ -27,7 +27,7 @@ class UpgradeSnapshotRuleTest {
     }
 
     @Test
-    void brokenRepositoryIsNoReasonToGoWithout() {
+    void brokenRepositoryBlocksTheUpgrade() {
         assertThat(reason(decide(null, BROKEN))).isEqualTo(KibanaReason.SnapshotFailed);
     }
 

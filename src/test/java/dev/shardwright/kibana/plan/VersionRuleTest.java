@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VersionRuleTest {
-    /** Columns: spec.version, versions of the nodes, what Kibana runs, what the cluster will have; then the decision. */
+    /**
+     * Columns: spec.version, versions of the nodes, what Kibana runs, what the cluster will have; then the decision.
+     */
     @ParameterizedTest
     @CsvSource({
         // The first start
@@ -31,7 +33,7 @@ class VersionRuleTest {
         ",       9.5.0,          8.19.21, ,      9.5.0,   ",
         "9.5.0,  8.19.21,        8.19.21, ,      8.19.21, NewerThanCluster",
         "8.19.21,9.5.0,          8.19.21, ,      8.19.21, IncompatibleVersion",
-        // No way back
+        // No downgrade
         "8.18.0, 8.19.21,        8.19.21, ,      8.19.21, IncompatibleVersion",
         ",       8.19.20,        8.19.21, ,      8.19.21, IncompatibleVersion"
     })
@@ -57,7 +59,7 @@ class VersionRuleTest {
     }
 
     @Test
-    void silenceOfTheClusterChangesNothing() {
+    void unavailableClusterChangesNothing() {
         Finding why = new Finding(KibanaReason.ElasticsearchUnavailable, "Elasticsearch does not answer");
         assertThat(VersionRule.decide(
                         version("9.5.0"), new ClusterState.Unknown(why), version("8.19.21"), Optional.empty()))

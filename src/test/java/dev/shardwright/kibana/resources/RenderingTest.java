@@ -33,7 +33,10 @@ class RenderingTest {
     private String certificate = "pem";
     private Map<String, String> secure = Map.of();
 
-    /** If this digest changes, the next version of the operator restarts all Kibanas. Add new fields only if they are set. */
+    /**
+     * If this digest changes, the next version of the operator restarts all Kibanas. Add new fields only if they are
+     * set.
+     */
     @Test
     void revisionIsTheSameInEveryRelease() {
         assertThat(inputs().revision()).isEqualTo("be2b687acf");
@@ -42,7 +45,7 @@ class RenderingTest {
     }
 
     @Test
-    void laterVersionOfTheOperatorKeepsWhatIsThere() {
+    void laterVersionOfTheOperatorKeepsTheExistingRendering() {
         Rendering before = Rendering.of(inputs(), Optional.empty(), REGISTRY);
         Rendering after =
                 Rendering.of(inputs(), Rendering.read(config(before, Optional.empty())), "registry.example.org");
@@ -54,7 +57,7 @@ class RenderingTest {
                 .isEqualTo("mine:1");
     }
 
-    /** While new pods do not start, a container of an old pod can end, and must find its own configuration. */
+    /** While the new pods cannot start, a container of an old pod can restart, and must find its own configuration. */
     @Test
     void oldPodsKeepTheirFilesUntilAllAreReplaced() {
         Rendering old = Rendering.of(inputs(), Optional.empty(), REGISTRY);
@@ -113,7 +116,10 @@ class RenderingTest {
         assertThat(KibanaYml.keys(yml())).contains(KEYS);
     }
 
-    /** Before users change the key, they add it to the earlier ones. With both, Kibana does not start. */
+    /**
+     * Before users change the key, they add it to decryptionOnlyKeys. Kibana does not start if that list contains the
+     * current key.
+     */
     @Test
     void earlierKeysDoNotContainTheCurrentOne() {
         String current = "k".repeat(48);
@@ -167,7 +173,7 @@ class RenderingTest {
     }
 
     @Test
-    void podTemplateIsMergedAndCannotLoseThePods() {
+    void podTemplateIsMergedAndCannotOverrideTheSelectorLabels() {
         fields = """
                 podTemplate:
                   metadata: {labels: {team: search, app.kubernetes.io/managed-by: me}}

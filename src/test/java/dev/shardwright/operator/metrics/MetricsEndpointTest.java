@@ -48,14 +48,14 @@ class MetricsEndpointTest {
     }
 
     @Test
-    void statusThatAUserHasSpoiltHidesNoOther() {
+    void invalidStatusDoesNotAffectOtherResources() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_") && line.contains("edited")))
                 .isEmpty();
         assertThat(text).contains("name=\"search-hot-0\",intent=\"Keep\"");
     }
 
     @Test
-    void scheduleSaysWhenItsBackupsAreTooOld() {
+    void scheduleExportsWhenItsSnapshotsAreOverdue() {
         String labels = "{namespace=\"prod\",name=\"nightly\"} ";
         assertThat(text.lines())
                 .contains(
@@ -95,7 +95,7 @@ class MetricsEndpointTest {
                 .contains("name=\"search-frozen-0\",es_master_node=\"false\",es_data_node=\"false\"");
     }
 
-    /** A server that returns a pool for each index, or one that nobody knows, must not create series. */
+    /** Unknown thread pools, such as one pool per index, must not create series. */
     @Test
     void numberOfSeriesIsLimited() {
         assertThat(text).doesNotContain("ml_utility");
@@ -121,7 +121,7 @@ class MetricsEndpointTest {
                         .collect(Collectors.toSet()));
     }
 
-    /** The queries of the dashboard in the repository of elasticsearch_exporter, and of others that many people use. */
+    /** The metrics that the dashboard of elasticsearch_exporter and other popular dashboards query. */
     @Test
     void knownDashboardsFindTheirMetrics() {
         String used = """

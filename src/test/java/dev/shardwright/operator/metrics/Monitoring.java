@@ -28,7 +28,7 @@ public final class Monitoring {
                 .path("spec");
     }
 
-    /** Each alert; one name can have several. */
+    /** All alert rules. Several rules can have the same name. */
     public static List<JsonNode> rules() throws IOException {
         return alerts().path("groups")
                 .valueStream()

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The alerts and dashboards in deploy/monitoring fit to what the operator exports. AlertsTest evaluates the alerts. */
+/**
+ * The alerts and dashboards in deploy/monitoring match the metrics that the operator exports. AlertsTest evaluates the
+ * alerts.
+ */
 class MonitoringTest {
     private static final String RUNBOOKS = "https://github.com/shardwright/shardwright/blob/main/";
 
@@ -36,7 +39,7 @@ class MonitoringTest {
     }
 
     @Test
-    void everyAlertSaysWhatIsWrongAndHasARunbook() throws IOException {
+    void everyAlertHasASummaryAndARunbook() throws IOException {
         Set<String> runbooks = new TreeSet<>();
         for (JsonNode rule : Monitoring.rules()) {
             String name = rule.path("alert").asText();

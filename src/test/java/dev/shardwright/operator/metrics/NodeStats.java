@@ -3,7 +3,7 @@ package dev.shardwright.operator.metrics;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What Elasticsearch 9 answers to the requests for metrics, for a cluster of three nodes. */
+/** The responses of Elasticsearch 9 to the requests for metrics, for a cluster of three nodes. */
 final class NodeStats {
     static final String HEALTH = """
             {"cluster_name":"search","status":"yellow","timed_out":false,"number_of_nodes":3,"number_of_data_nodes":2,

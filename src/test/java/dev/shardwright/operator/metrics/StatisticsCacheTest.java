@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A scrape is fast and cheap, whatever the clusters do. */
+/** A scrape is fast and cheap, even if clusters hang or fail. */
 class StatisticsCacheTest {
     private static final Set<ResourceID> FLEET = IntStream.range(0, 1000)
             .mapToObj(i -> new ResourceID("es-" + i, "prod"))
@@ -29,7 +29,7 @@ class StatisticsCacheTest {
     private final AtomicInteger requests = new AtomicInteger();
     private Instant now = Instant.parse("2026-12-01T00:00:00Z");
 
-    private Duration patience = Duration.ofMinutes(1);
+    private Duration timeout = Duration.ofMinutes(1);
 
     private StatisticsCache cache(Function<ResourceID, Reply<Statistics>> source) {
         return new StatisticsCache(
@@ -38,7 +38,7 @@ class StatisticsCacheTest {
                     return source.apply(cluster);
                 },
                 () -> now,
-                patience);
+                timeout);
     }
 
     private static Reply<Statistics> answer() {
@@ -46,7 +46,7 @@ class StatisticsCacheTest {
     }
 
     @Test
-    void readsAFewClustersAtATimeAndAllOfThem() {
+    void readsAllClustersWithLimitedConcurrency() {
         AtomicInteger running = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         StatisticsCache cache = cache(cluster -> {
@@ -60,7 +60,7 @@ class StatisticsCacheTest {
     }
 
     @Test
-    void severalServersDoNotCauseMoreRequests() {
+    void frequentScrapesDoNotCauseMoreRequests() {
         StatisticsCache cache = cache(cluster -> answer());
         cache.of(FLEET);
         now = now.plusSeconds(9);
@@ -73,7 +73,7 @@ class StatisticsCacheTest {
 
     @Test
     void clusterThatHangsIsLeftOut() {
-        patience = Duration.ofMillis(500);
+        timeout = Duration.ofMillis(500);
         CountDownLatch released = new CountDownLatch(1);
         ResourceID hanging = new ResourceID("es-7", "prod");
         StatisticsCache cache = cache(cluster -> {
@@ -84,7 +84,7 @@ class StatisticsCacheTest {
         });
         await().dontCatchUncaughtExceptions().until(() -> cache.of(FLEET).size() == 999 && requests.get() == 1000);
         now = now.plusSeconds(60);
-        assertThat(cache.of(FLEET)).as("the last ones").hasSize(999);
+        assertThat(cache.of(FLEET)).as("the cached statistics").hasSize(999);
         assertThat(requests)
                 .as("no second request to a cluster that has not answered")
                 .hasValue(1000);
@@ -92,7 +92,7 @@ class StatisticsCacheTest {
     }
 
     @Test
-    void clusterThatFailsOrIsDeletedHasNoNumbers() {
+    void clusterThatFailsOrIsDeletedHasNoStatistics() {
         boolean[] fails = {false};
         StatisticsCache cache = cache(cluster -> {
             if (fails[0] && cluster.getName().equals("es-1")) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Where a copy of a shard may lie, and what the cluster's settings say about it. */
+/** The allocation settings of the cluster, and the nodes on which they allow a shard copy. */
 public final class Allocation {
     private static final int LOW = 85;
     private static final int HIGH = 90;
@@ -38,7 +38,7 @@ public final class Allocation {
         return !isFilteredOut(shard.index(), node) && used(node, routing) <= percent(node, HIGH);
     }
 
-    /** A replica, or a primary that moves, never goes to an older version than it comes from. */
+    /** A shard copy is never allocated to a node with an older version than the node of the primary. */
     private static boolean isNewEnough(Shard shard, EsNode node) {
         return shard.primary()
                 .flatMap(Copy::node)

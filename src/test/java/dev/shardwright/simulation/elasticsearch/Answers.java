@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the cluster's master answers, without any fault. */
+/** The responses of the elected master, without faults. */
 final class Answers {
     private final VirtualClock clock;
     private final SimElasticsearch cluster;

@@ -3,7 +3,7 @@ package dev.shardwright.simulation.elasticsearch;
 import dev.shardwright.elasticsearch.ShardCopy.State;
 import java.util.Optional;
 
-/** One copy of a shard, where it is and what is happening to it. */
+/** One shard copy, with its node and its state. */
 public final class Copy {
     private boolean primary;
     private State state = State.UNASSIGNED;
@@ -22,7 +22,7 @@ public final class Copy {
         return primary;
     }
 
-    void become(boolean isPrimary) {
+    void setPrimary(boolean isPrimary) {
         primary = isPrimary;
         round++;
     }
@@ -31,7 +31,7 @@ public final class Copy {
         return state;
     }
 
-    /** Who holds it. */
+    /** The node that holds this copy. */
     public Optional<EsNode> node() {
         return node;
     }
@@ -52,7 +52,7 @@ public final class Copy {
         return delayedUntil;
     }
 
-    /** Changes whenever something happens to it: what was begun earlier is void. */
+    /** Increases with each change of the copy. This cancels a recovery or relocation that began earlier. */
     int round() {
         return round;
     }
@@ -66,7 +66,7 @@ public final class Copy {
         return state != State.UNASSIGNED;
     }
 
-    /** Whether it is on its way from one node to another. */
+    /** Whether it is relocating. */
     public boolean isMoving() {
         return state == State.RELOCATING;
     }

@@ -4,7 +4,7 @@ import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.List;
 import java.util.Optional;
 
-/** A process of Elasticsearch. Each start makes another one. */
+/** An Elasticsearch process. Each start of a node creates a new one. */
 public final class EsNode {
     private final String name;
     private final String id;
@@ -19,9 +19,9 @@ public final class EsNode {
     /**
      * A process that is about to start.
      *
-     * @param drainable      whether it bears the attribute by which the operator drains
+     * @param drainable      whether it has the node attribute that the operator uses for drains
      * @param initialMasters cluster.initial_master_nodes, empty when not set
-     * @param pod            UID of the pod that it runs in; empty when it does not know it
+     * @param pod            UID of the pod that it runs in; empty when the process does not report it
      */
     public EsNode(
             String name,
@@ -49,7 +49,7 @@ public final class EsNode {
         return name;
     }
 
-    /** Stays with the data. */
+    /** The node id, which is stored on the volume. */
     public String id() {
         return id;
     }
@@ -62,7 +62,6 @@ public final class EsNode {
         return pod;
     }
 
-    /** What it runs. */
     public ElasticVersion version() {
         return version;
     }
@@ -72,7 +71,7 @@ public final class EsNode {
         return roles;
     }
 
-    /** Whether it does the work of a role: data does that of every tier. */
+    /** Whether it has this role. The role data includes every data tier. */
     public boolean serves(String role) {
         return roles.contains(role) || (role.startsWith("data_") && roles.contains("data"));
     }
@@ -89,7 +88,6 @@ public final class EsNode {
         return initialMasters;
     }
 
-    /** Whether it may vote. */
     public boolean isMasterEligible() {
         return roles.contains("master");
     }

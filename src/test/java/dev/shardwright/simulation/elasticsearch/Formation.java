@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** How a cluster comes to be: who was told the first masters' names, never was in a cluster, and finds more than half of them, forms one. */
+/**
+ * Cluster bootstrapping. A node forms a cluster if it has cluster.initial_master_nodes, has never been in a cluster,
+ * and finds more than half of the listed nodes.
+ */
 final class Formation {
     private final SeededRandom random;
     private final List<String> identities = new ArrayList<>();
@@ -20,12 +23,12 @@ final class Formation {
     /**
      * A cluster that has just formed.
      *
-     * @param leader its first master
-     * @param voters ids of the nodes whose votes count, and places kept for first masters that were not there
+     * @param leader its first elected master
+     * @param voters node ids of the voting configuration, with placeholders for initial masters that were absent
      */
     record Formed(EsNode leader, Set<String> voters) {}
 
-    /** Every identity that was ever made: there should be one. */
+    /** The UUIDs of all clusters that have formed. There should be only one. */
     List<String> identities() {
         return identities;
     }

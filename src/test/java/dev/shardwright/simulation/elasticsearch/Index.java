@@ -38,17 +38,16 @@ public final class Index {
                 IntStream.range(0, primaries).mapToObj(i -> new Shard(this, i)).toList();
     }
 
-    /** Its name. */
     public String name() {
         return name;
     }
 
-    /** How many replicas it has where there are that many data nodes. */
+    /** The number of replicas in a cluster with this number of data nodes. */
     public int replicas(long dataNodes) {
         return autoExpands ? (int) Math.min(1, Math.max(0, dataNodes - 1)) : replicas;
     }
 
-    /** Its user wants another number of replicas. */
+    /** Changes the number of replicas. */
     public void wantReplicas(int wanted) {
         replicas = wanted;
     }
@@ -70,7 +69,6 @@ public final class Index {
         return allocation;
     }
 
-    /** Its shards. */
     public List<Shard> shards() {
         return shards;
     }

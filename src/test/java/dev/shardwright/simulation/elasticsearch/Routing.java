@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which node holds which copy: assigns, recovers, promotes, moves and balances as the master of a cluster does. */
+/** The routing table. Assigns, recovers, promotes, relocates and balances shard copies as the elected master does. */
 public final class Routing {
     private static final long INDEX_DELAY = 60_000;
     private static final long SHUTDOWN_DELAY = 300_000;
     private static final int RECOVERIES_PER_NODE = 2;
-    /** Per cent of copies that take much longer than others. */
+    /** The percentage of recoveries and relocations that take much longer than the others. */
     private static final int SLOW = 10;
 
     private static final int SLOWER = 15;
@@ -39,7 +39,7 @@ public final class Routing {
         this.cluster = cluster;
     }
 
-    /** A new index, all of whose copies have yet to be assigned. */
+    /** Creates an index. Its shard copies are unassigned at first. */
     public void create(Index index) {
         indices.add(index);
         index.shards().forEach(shard -> {
@@ -49,7 +49,6 @@ public final class Routing {
         cluster.touched();
     }
 
-    /** All indices. */
     public List<Index> indices() {
         return indices;
     }
@@ -59,17 +58,16 @@ public final class Routing {
         return shards;
     }
 
-    /** Where copies may lie. */
     public Allocation allocation() {
         return allocation;
     }
 
-    /** Nodes that are registered to stop, by id. */
+    /** The registered node shutdowns, by node id. */
     public Map<String, Shutdowns.Entry> shutdowns() {
         return shutdowns;
     }
 
-    /** A node has left: its copies are unassigned, others take over. */
+    /** Marks the copies of a node that has left as unassigned, and promotes replicas. */
     void left(EsNode node) {
         boolean announced = shutdowns.containsKey(node.id());
         long delay = announced ? SHUTDOWN_DELAY : INDEX_DELAY;
@@ -93,16 +91,16 @@ public final class Routing {
         }
         shard.copies().stream().filter(c -> c.state() == State.INITIALIZING).forEach(c -> c.lose(clock.now()));
         shard.active().findFirst().ifPresent(next -> {
-            lost.become(false);
-            next.become(true);
+            lost.setPrimary(false);
+            next.setPrimary(true);
             if (next.state() == State.RELOCATING) {
                 next.stay();
             }
-            trace.say("elasticsearch", shard, " of ", next.node().orElseThrow(), " is primary now");
+            trace.log("elasticsearch", shard, " of ", next.node().orElseThrow(), " is primary now");
         });
     }
 
-    /** Does what can be done now. */
+    /** Starts all allocations and relocations that are possible now. */
     void reroute() {
         if (cluster.master().isEmpty()) {
             return;
@@ -125,7 +123,7 @@ public final class Routing {
     }
 
     private void resize(Shard shard) {
-        // Replicas that follow the number of nodes don't count those that filters keep the index off.
+        // Auto-expanded replicas do not count nodes that allocation filters exclude.
         long nodes = dataNodes().stream()
                 .filter(n -> !allocation.isFilteredOut(shard.index(), n))
                 .count();
@@ -185,7 +183,7 @@ public final class Routing {
                         .filter(cluster::isAlive)
                         .isPresent();
                 if (!source) {
-                    // Given up when the master notices that the primary has gone.
+                    // The recovery is cancelled when the master detects that the primary is gone.
                     return;
                 }
                 Volume.Local old =
@@ -211,7 +209,7 @@ public final class Routing {
         });
     }
 
-    /** Only when everything is in its place, one copy at a time. */
+    /** Relocates one copy at a time, and only when all copies are started. */
     private void balance() {
         List<EsNode> nodes = dataNodes();
         boolean quiet = shards.stream().flatMap(s -> s.copies().stream()).allMatch(c -> c.state() == State.STARTED);
@@ -232,8 +230,11 @@ public final class Routing {
         }
     }
 
-    /** A shard with a copy that is not started and could be, or that is under way; empty when all is as good as it can be. */
-    public Optional<Shard> lacking() {
+    /**
+     * Returns a shard whose primary is not started, or with a copy that is initializing, is relocating or could be
+     * assigned.
+     */
+    public Optional<Shard> unsettledShard() {
         return shards.stream()
                 .filter(s -> s.primary().filter(c -> c.state() == State.STARTED).isEmpty()
                         || s.copies().stream()
@@ -241,7 +242,7 @@ public final class Routing {
                 .findFirst();
     }
 
-    /** A shard without a started primary, or with a copy that is being made or could be; empty when there is none. */
+    /** Returns a shard without an active primary, or with a copy that is initializing or could be assigned. */
     public Optional<Shard> recovering() {
         return shards.stream()
                 .filter(s -> s.primary().filter(Copy::isActive).isEmpty()
@@ -272,7 +273,7 @@ public final class Routing {
         return cluster.liveMembers().stream().filter(EsNode::holdsShards).toList();
     }
 
-    /** Unless something else happens to the copy first, or one of its nodes dies. */
+    /** Runs the action after a random delay, unless the copy changes or one of its nodes stops first. */
     private void later(Copy copy, int first, int last, Runnable done) {
         int round = copy.round();
         int slower = random.percent(SLOW) ? SLOWER : 1;

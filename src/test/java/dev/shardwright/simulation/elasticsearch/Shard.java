@@ -20,7 +20,6 @@ public final class Shard {
         this.number = number;
     }
 
-    /** The index that it is a part of. */
     public Index index() {
         return index;
     }
@@ -29,7 +28,7 @@ public final class Shard {
         return number;
     }
 
-    /** All copies that there should be, unassigned ones included. */
+    /** All copies, including unassigned ones. */
     public List<Copy> copies() {
         return copies;
     }

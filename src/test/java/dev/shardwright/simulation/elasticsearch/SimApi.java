@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Elasticsearch as the operator meets it: by the nodes that it knows of, with every failure there is. */
+/** The Elasticsearch API as the operator uses it: through the nodes that it knows, with every kind of failure. */
 public final class SimApi implements ElasticsearchApi {
     private static final List<FailureKind> PROBLEMS = List.of(FailureKind.values());
 
@@ -42,7 +42,7 @@ public final class SimApi implements ElasticsearchApi {
     private final Cached<List<NodeVersion>> versions = new Cached<>();
     private final Cached<List<ShardCopy>> shards = new Cached<>();
 
-    /** The same answer for as long as nothing has changed. */
+    /** Caches a response until the cluster changes. */
     private final class Cached<T> {
         private long version = -1;
         private Optional<T> value = Optional.empty();
@@ -56,7 +56,6 @@ public final class SimApi implements ElasticsearchApi {
         }
     }
 
-    /** The door to a cluster; whether its version has the node-shutdown API. */
     public SimApi(
             VirtualClock clock,
             SeededRandom random,
@@ -76,13 +75,13 @@ public final class SimApi implements ElasticsearchApi {
         return knowsShutdowns;
     }
 
-    /** From now on these nodes are asked. */
+    /** Sets the nodes that receive the requests. */
     public void ask(List<String> nodes) {
         endpoints = List.copyOf(nodes);
     }
 
-    /** From now on that many of a hundred requests fail, and that many answers leave a node out. */
-    public void become(int failurePercent, int gapPercent) {
+    /** Sets the percentage of requests that fail, and the percentage of responses that omit a node. */
+    public void setFaultRates(int failurePercent, int gapPercent) {
         failures = failurePercent;
         gaps = gapPercent;
     }
@@ -198,16 +197,16 @@ public final class SimApi implements ElasticsearchApi {
                 .orElseGet(() -> new Reply.Answer<>(answer.get()));
     }
 
-    /** Fails before the change took place, or after. */
+    /** Applies a change. The request can fail before or after the change takes effect. */
     private Reply<Done> change(String what, BooleanSupplier change) {
         Optional<FailureKind> before = failure();
         if (before.isPresent()) {
-            trace.say("operator", what, ": ", before.get());
+            trace.log("operator", what, ": ", before.get());
             return new Reply.Failure<>(before.get(), "simulated");
         }
         boolean done = change.getAsBoolean();
         cluster.touched();
-        trace.say("operator", what, done ? "" : ": refused");
+        trace.log("operator", what, done ? "" : ": refused");
         if (random.percent(failures)) {
             trace.count(Fault.LOST_ANSWER);
             return new Reply.Failure<>(FailureKind.TIMED_OUT, "simulated, and the change took place");

@@ -13,8 +13,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
- * The processes of one Elasticsearch, and the cluster that they make: who is alive, who is a member, who leads. Members that
- * died stay listed until somebody notices. What the cluster knows outlives its processes with the voters' volumes.
+ * The Elasticsearch processes and the cluster that they form: live processes, members and the elected master. A stopped
+ * member stays listed until the cluster detects the failure. The cluster state survives the processes, on the volumes
+ * of the voting nodes.
  */
 public final class SimElasticsearch {
     private final VirtualClock clock;
@@ -24,7 +25,7 @@ public final class SimElasticsearch {
     private final Routing routing;
     private final Set<EsNode> alive = new LinkedHashSet<>();
     private final Set<EsNode> members = new LinkedHashSet<>();
-    private final Set<EsNode> missed = new LinkedHashSet<>(); // dead, and that was noticed
+    private final Set<EsNode> missed = new LinkedHashSet<>(); // stopped, and detected as failed
     private final Set<EsNode> ready = new LinkedHashSet<>();
     private final Formation formation;
     private BiConsumer<EsNode, Boolean> readiness = (node, is) -> {};
@@ -34,16 +35,15 @@ public final class SimElasticsearch {
     private int processes;
     private long version;
 
-    /** No process yet. */
     public SimElasticsearch(VirtualClock clock, SeededRandom random, Trace trace) {
         this.clock = clock;
         this.random = random;
         this.trace = trace;
-        this.formation = new Formation(random.apart());
-        this.routing = new Routing(clock, random.apart(), trace, this);
+        this.formation = new Formation(random.split());
+        this.routing = new Routing(clock, random.split(), trace, this);
     }
 
-    /** Tells somebody when a process becomes ready, or is no longer. */
+    /** Sets the listener that is called when the readiness of a process changes. */
     public void onReadiness(BiConsumer<EsNode, Boolean> listener) {
         readiness = listener;
     }
@@ -53,18 +53,17 @@ public final class SimElasticsearch {
         return "process-" + processes++;
     }
 
-    /** A process starts. */
     public void start(EsNode node) {
         alive.add(node);
         soon(300, 2_500);
     }
 
-    /** A process ends and says good-bye: the others notice soon. */
+    /** Stops a process gracefully. The other nodes detect this within a second. */
     public void stop(EsNode node) {
         end(node, random.between(50, 900));
     }
 
-    /** A process is gone without a word. */
+    /** Stops a process without closing its connections. The other nodes detect this after 8 to 30 seconds. */
     public void vanish(EsNode node) {
         end(node, random.between(8_000, 30_000));
     }
@@ -76,7 +75,7 @@ public final class SimElasticsearch {
             missed.add(node);
             if (isLedBy(node)) {
                 master = Optional.empty();
-                tellReadiness();
+                reportReadiness();
             }
             soon(100, 1_500);
         });
@@ -93,7 +92,7 @@ public final class SimElasticsearch {
         coordinating = false;
         Set<String> live = ids(alive);
         if (master.isPresent() && !votes.isMajority(live)) {
-            trace.say("elasticsearch", master.get(), " steps down: no majority of ", votes.config());
+            trace.log("elasticsearch", master.get(), " steps down: no majority of ", votes.config());
             master = Optional.empty();
         }
         if (master.isEmpty()) {
@@ -106,12 +105,12 @@ public final class SimElasticsearch {
             routing.reroute();
         }
         changed();
-        tellReadiness();
+        reportReadiness();
     }
 
     private void elect(Set<String> live) {
         formation.attempt(alive).ifPresent(formed -> {
-            trace.say("elasticsearch", formed.leader(), " FORMS ", identities().getLast(), " by ", formed.voters());
+            trace.log("elasticsearch", formed.leader(), " FORMS ", identities().getLast(), " by ", formed.voters());
             if (identities().size() == 1) {
                 votes.begin(formed.voters());
             }
@@ -125,13 +124,13 @@ public final class SimElasticsearch {
                 .toList();
         if (!candidates.isEmpty()) {
             master = Optional.of(random.pick(candidates));
-            trace.say("elasticsearch", master.get(), " is elected by ", votes.config());
+            trace.log("elasticsearch", master.get(), " is elected by ", votes.config());
             members.stream().filter(m -> !alive.contains(m)).forEach(missed::add);
             soon(200, 800);
         }
     }
 
-    /** Whose votes a candidate gets: those that could join it. */
+    /** The nodes that vote for a candidate: those that could join it. */
     private List<EsNode> voters(EsNode candidate) {
         List<EsNode> cluster = new ArrayList<>(liveMembers());
         cluster.add(candidate);
@@ -139,18 +138,18 @@ public final class SimElasticsearch {
     }
 
     private void admit() {
-        // Who leads is the first member: the others join it.
+        // The elected master is the first member. The other nodes join it.
         List<EsNode> joining = new ArrayList<>(List.of(master.orElseThrow()));
         joining.addAll(alive);
         for (EsNode node : joining) {
-            if (members.contains(node) || !isWelcome(node)) {
+            if (members.contains(node) || !mayJoin(node)) {
                 continue;
             }
             members.stream().filter(m -> m.id().equals(node.id())).toList().forEach(this::remove);
             members.add(node);
             node.volume().belongsTo(identities().getFirst());
             votes.joined(node);
-            trace.say("elasticsearch", node, " joins");
+            trace.log("elasticsearch", node, " joins");
             soon(200, 800);
         }
         if (!committed && (members.size() > 1 || votes.config().size() == 1)) {
@@ -159,7 +158,7 @@ public final class SimElasticsearch {
         }
     }
 
-    private boolean isWelcome(EsNode node) {
+    private boolean mayJoin(EsNode node) {
         boolean stranger = node.volume()
                 .clusterUuid()
                 .filter(u -> !u.equals(identities().getFirst()))
@@ -167,7 +166,7 @@ public final class SimElasticsearch {
         return !stranger && !isTooOld(node, liveMembers());
     }
 
-    /** An older node joins only where there is one as old as it is. */
+    /** A node cannot join if all members have a newer version. */
     private static boolean isTooOld(EsNode node, List<EsNode> cluster) {
         return !cluster.isEmpty() && cluster.stream().allMatch(m -> m.version().compareTo(node.version()) > 0);
     }
@@ -179,7 +178,7 @@ public final class SimElasticsearch {
 
     private void remove(EsNode node) {
         if (members.remove(node)) {
-            trace.say("elasticsearch", node, " has left");
+            trace.log("elasticsearch", node, " has left");
             routing.left(node);
         }
     }
@@ -191,17 +190,17 @@ public final class SimElasticsearch {
                 .map(EsNode::id)
                 .collect(Collectors.toSet());
         if (votes.reconfigure(live, leader.id())) {
-            trace.say("elasticsearch", "voters are ", votes.config());
+            trace.log("elasticsearch", "voters are ", votes.config());
             soon(100, 500);
         }
         if (!votes.config().contains(leader.id())) {
-            // A master without a vote hands over.
+            // A master that is not in the voting configuration steps down.
             master = Optional.empty();
             soon(50, 500);
         }
     }
 
-    private void tellReadiness() {
+    private void reportReadiness() {
         for (EsNode node : List.copyOf(ready)) {
             if (!isReady(node)) {
                 ready.remove(node);
@@ -220,12 +219,12 @@ public final class SimElasticsearch {
         return alive.contains(node) && members.contains(node) && master.isPresent();
     }
 
-    /** What was last told of a process. */
-    public boolean saysReady(EsNode node) {
+    /** The readiness that was last reported for a process. */
+    public boolean wasReportedReady(EsNode node) {
         return ready.contains(node);
     }
 
-    /** Something was changed from outside: the cluster takes it in soon. */
+    /** Call this after an external change. The cluster reacts to it after a short delay. */
     public void touched() {
         changed();
         soon(50, 600);
@@ -235,12 +234,12 @@ public final class SimElasticsearch {
         version++;
     }
 
-    /** Counts changes of anything that can be asked for. */
+    /** Increases with each change that is visible through the API. */
     public long version() {
         return version;
     }
 
-    /** Every identity that was ever made. */
+    /** The UUIDs of all clusters that have formed. */
     public List<String> identities() {
         return formation.identities();
     }
@@ -249,7 +248,7 @@ public final class SimElasticsearch {
         return committed;
     }
 
-    /** The leader, if it lives. */
+    /** The elected master, if its process runs. */
     public Optional<EsNode> master() {
         return master.filter(alive::contains);
     }
@@ -258,7 +257,7 @@ public final class SimElasticsearch {
         return master.filter(node::equals).isPresent();
     }
 
-    /** Who is listed, the dead that nobody has noticed included. */
+    /** All members, including stopped ones that are not yet detected as failed. */
     public Collection<EsNode> members() {
         return members;
     }
@@ -278,12 +277,10 @@ public final class SimElasticsearch {
         return alive.stream().filter(n -> n.name().equals(name)).findFirst();
     }
 
-    /** Who elects. */
     public Votes votes() {
         return votes;
     }
 
-    /** Where the shards lie. */
     public Routing routing() {
         return routing;
     }

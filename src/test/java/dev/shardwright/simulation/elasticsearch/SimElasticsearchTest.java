@@ -39,76 +39,76 @@ class SimElasticsearchTest {
 
         cluster.votes().exclude(leader.name(), cluster.members());
         cluster.touched();
-        pass(10_000);
+        advance(10_000);
 
         assertThat(cluster.votes().config()).hasSize(1).doesNotContain(leader.id());
         assertThat(cluster.master()).isPresent().get().isNotEqualTo(leader);
     }
 
     @Test
-    void ofTwoMastersOneVotes() {
+    void onlyOneOfTwoMastersVotes() {
         form("8.19.4", "d0");
         cluster.votes().exclude("m0", cluster.members());
         cluster.touched();
-        pass(10_000);
+        advance(10_000);
         stop("m0");
         cluster.votes().clear();
         cluster.touched();
-        pass(10_000);
+        advance(10_000);
 
         assertThat(cluster.votes().config()).hasSize(1);
     }
 
     @Test
-    void withoutAMajorityNobodyLeadsAndWithOneAgainSomebodyDoes() {
+    void aMasterIsElectedOnlyWithAMajority() {
         form("8.19.4", "d0");
         stop("m0", "m1");
         assertThat(cluster.master()).isEmpty();
 
         start("m1", "8.19.4");
-        pass(10_000);
+        advance(10_000);
 
         assertThat(cluster.master()).isPresent();
         assertThat(cluster.identities()).hasSize(1);
     }
 
     @Test
-    void aDrainedNodeGivesItsShardsAway() {
+    void shardsMoveOffADrainedNode() {
         form("8.19.4", "d0", "d1", "d2");
         index("i", 2, 1);
 
         cluster.routing().allocation().settings().put(ClusterSettings.DRAIN_KEY, "d1");
         cluster.touched();
-        pass(60_000);
+        advance(60_000);
 
         assertThat(holders()).isNotEmpty().doesNotContain("d1");
         assertThat(volumes.get("d1").copies()).isEmpty();
-        assertThat(cluster.routing().lacking()).isEmpty();
+        assertThat(cluster.routing().unsettledShard()).isEmpty();
     }
 
     @Test
-    void theDrainOfTheLastHomeNeverEnds() {
+    void aDrainWithoutATargetNodeNeverEnds() {
         form("8.19.4", "d0", "d1");
         index("i", 1, 1);
 
         cluster.routing().allocation().settings().put(ClusterSettings.DRAIN_KEY, "d1");
         cluster.touched();
-        pass(120_000);
+        advance(120_000);
 
         assertThat(holders()).contains("d1");
     }
 
     @Test
-    void aLostCopyIsWaitedForAndThenMadeElsewhere() {
+    void aLostCopyIsReallocatedAfterADelay() {
         form("8.19.4", "d0", "d1", "d2");
         index("i", 1, 1);
         String lost = holders().getFirst();
 
         stop(lost);
-        pass(20_000);
+        advance(20_000);
         assertThat(holders()).hasSize(1);
 
-        pass(60_000);
+        advance(60_000);
         assertThat(holders()).hasSize(2).doesNotContain(lost);
     }
 
@@ -119,29 +119,30 @@ class SimElasticsearchTest {
         String only = holders().getFirst();
 
         stop(only);
-        pass(300_000);
+        advance(300_000);
         assertThat(holders()).isEmpty();
 
         start(only, "8.19.4");
-        pass(10_000);
+        advance(10_000);
         assertThat(holders()).containsExactly(only);
     }
 
     @Test
     void aReplicaDoesNotGoToAnOlderNodeThanItsPrimary() {
-        form("8.19.4", "d0");
-        index("i", 1, 0);
-        stop("d0");
+        form("8.19.4");
         start("d0", "8.19.21");
-        pass(10_000);
-        start("old", "8.19.4");
-        pass(10_000);
-        index("j", 1, 1);
-
+        advance(10_000);
+        index("i", 1, 1);
         Shard shard = cluster.routing().indices().getLast().shards().getFirst();
-        boolean newerPrimary =
-                shard.primary().flatMap(Copy::node).orElseThrow().name().equals("d0");
-        assertThat(shard.active().count()).isEqualTo(newerPrimary ? 1 : 2);
+
+        start("old", "8.19.4");
+        advance(60_000);
+        assertThat(cluster.liveMembers()).hasSize(5);
+        assertThat(shard.active()).hasSize(1);
+
+        start("new", "8.19.21");
+        advance(60_000);
+        assertThat(shard.active()).hasSize(2);
     }
 
     @Test
@@ -149,12 +150,12 @@ class SimElasticsearchTest {
         form("8.19.4", "d0", "d1");
         index("i", 2, 1);
         Stream.of("m0", "m1", "m2", "d0", "d1").forEach(this::stop);
-        pass(600_000);
+        advance(600_000);
         Stream.of("d1", "m2", "d0", "m0", "m1").forEach(n -> start(n, "8.19.4"));
-        pass(60_000);
+        advance(60_000);
 
         assertThat(cluster.identities()).hasSize(1);
-        assertThat(cluster.routing().lacking()).isEmpty();
+        assertThat(cluster.routing().unsettledShard()).isEmpty();
         assertThat(holders()).hasSize(4);
     }
 
@@ -169,7 +170,7 @@ class SimElasticsearchTest {
     private void form(String version, String... data) {
         MASTERS.forEach(m -> start(m, version));
         Stream.of(data).forEach(d -> start(d, version));
-        pass(20_000);
+        advance(20_000);
     }
 
     private void start(String name, String version) {
@@ -191,15 +192,15 @@ class SimElasticsearchTest {
         for (String name : names) {
             cluster.stop(cluster.process(name).orElseThrow());
         }
-        pass(5_000);
+        advance(5_000);
     }
 
     private void index(String name, int primaries, int replicas) {
         cluster.routing().create(new Index(name, primaries, replicas, false, 8_190_499, 1_000, Map.of()));
-        pass(40_000);
+        advance(40_000);
     }
 
-    /** Who holds the copies that can be read. */
+    /** The nodes of all active shard copies. */
     private List<String> holders() {
         List<String> holders = new ArrayList<>();
         cluster.routing().shards().forEach(s -> s.active()
@@ -207,7 +208,7 @@ class SimElasticsearchTest {
         return holders;
     }
 
-    private void pass(long time) {
+    private void advance(long time) {
         long end = clock.now() + time;
         while (clock.next(end)) {
             assertThat(cluster.identities()).hasSizeLessThan(2);

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What lies on the volume of a node: it outlives pods and processes. */
+/** The data on the volume of a node. It survives pods and processes. */
 public final class Volume {
     private final String node;
     private final int number;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The volumes behind the claims. A claim that goes takes its volume with it. */
+/** The volumes of the volume claims. Deleting a claim also deletes its volume. */
 public final class Volumes {
     private final Map<String, Volume> byClaim = new LinkedHashMap<>(); // by UID
     private int made;
@@ -22,19 +22,19 @@ public final class Volumes {
         return volume;
     }
 
-    /** A claim has another size; its volume, if a process ever used it, has it too. */
+    /** Applies the new size of a claim to its volume, if a process ever used the volume. */
     public void resized(PersistentVolumeClaim claim) {
         if (byClaim.containsKey(claim.getMetadata().getUid())) {
             of(claim);
         }
     }
 
-    /** A claim is gone for good. */
+    /** Deletes the volume of a claim permanently. */
     public void lose(PersistentVolumeClaim claim) {
         byClaim.remove(claim.getMetadata().getUid());
     }
 
-    /** Somebody puts a volume that was lost in the place of a new one. */
+    /** Binds a lost volume to a claim, in place of the claim's new volume. */
     public void bringBack(Volume volume, PersistentVolumeClaim claim) {
         byClaim.put(claim.getMetadata().getUid(), volume);
     }

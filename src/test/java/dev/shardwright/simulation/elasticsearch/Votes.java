@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The voting configuration, and how Elasticsearch adapts it: an odd number of live nodes, never fewer than three once it had three. */
+/**
+ * The voting configuration. As in Elasticsearch, it adapts to an odd number of live nodes, and never shrinks below
+ * three once it had three.
+ */
 public final class Votes {
     private static final int MOST_EXCLUSIONS = 10;
     private static final String ABSENT = "_absent_";
@@ -23,12 +26,11 @@ public final class Votes {
         return config;
     }
 
-    /** Who was asked not to vote. */
+    /** The voting configuration exclusions. */
     public List<VotingExclusion> exclusions() {
         return List.copyOf(exclusions);
     }
 
-    /** Whether these nodes decide. */
     public boolean isMajority(Collection<String> ids) {
         return isMajority(config, ids);
     }
@@ -41,7 +43,7 @@ public final class Votes {
         config = new TreeSet<>(ids);
     }
 
-    /** Adapts to the master-eligible members that live. Returns whether that changed anything. */
+    /** Adapts the configuration to the live master-eligible members. Returns whether it changed. */
     boolean reconfigure(Set<String> live, String master) {
         List<Candidate> candidates = new ArrayList<>();
         live.stream()
@@ -88,8 +90,8 @@ public final class Votes {
         return true;
     }
 
-    /** An administrator excludes a node that is not there. */
-    public void excludeStranger(String name) {
+    /** An administrator excludes a node that is not in the cluster. */
+    public void excludeAbsentNode(String name) {
         exclude(name, List.of());
     }
 
@@ -97,7 +99,7 @@ public final class Votes {
         exclusions.clear();
     }
 
-    /** An exclusion by name of a node that was not there takes hold when it joins. */
+    /** An exclusion by name of an absent node takes effect when the node joins. */
     void joined(EsNode node) {
         exclusions.replaceAll(
                 e -> e.nodeName().equals(node.name()) && e.nodeId().equals(ABSENT)

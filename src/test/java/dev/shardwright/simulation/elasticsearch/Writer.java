@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client that never stops to write. A document is acknowledged when every started copy has it: one on a node that has
- * just died is waited for until the master takes it out. Copies that are not started are no longer in sync. As each copy in
- * sync has every document, counting them suffices.
+ * A client that writes continuously. A document is acknowledged when every started copy has it. If the node of a copy
+ * has just stopped, the write waits until the master removes that copy. Copies that are not started are no longer in
+ * sync. Each in-sync copy has every document, so it is enough to count the documents.
  */
 public final class Writer {
     private final VirtualClock clock;
     private final SimElasticsearch cluster;
     private final Volumes volumes;
 
-    /** Writes from now on. */
+    /** Starts to write. */
     public Writer(VirtualClock clock, SimElasticsearch cluster, Volumes volumes) {
         this.clock = clock;
         this.cluster = cluster;
@@ -48,7 +48,7 @@ public final class Writer {
         }
     }
 
-    /** A shard with an acknowledged document that no copy in sync has any more; empty when there is none. */
+    /** Returns a shard with an acknowledged document that no in-sync copy has any more. */
     public Optional<Shard> lost() {
         return cluster.routing().shards().stream()
                 .filter(s -> !s.inSync().isEmpty())

@@ -7,8 +7,8 @@ import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.List;
 
 /**
- * Guarantee 5: never two holders of a shard down at once by the operator's doing, and never the only copy that is started,
- * unless there is no second data node or the user has overridden the rule.
+ * Guarantee 5: the operator never stops two nodes with copies of the same shard at once, and never stops the node with
+ * the only started copy. Exceptions: there is no second data node, or the user has overridden the rule.
  */
 final class CopiesKept implements Guarantee {
     private final Downtime downtime;
@@ -39,7 +39,7 @@ final class CopiesKept implements Guarantee {
                 .filter(other -> !other.equals(node.name())
                         && shard.isInSyncOn(world.volumes().of(other)))
                 .forEach(other -> {
-                    throw broken(node, " goes while ", other, " is down: both hold ", shard);
+                    throw broken(node, " is stopped while ", other, " is down: both hold ", shard);
                 });
         boolean another = shard.active()
                 .flatMap(c -> c.node().stream())
@@ -48,7 +48,7 @@ final class CopiesKept implements Guarantee {
         boolean serves =
                 shard.active().anyMatch(c -> c.node().filter(node::equals).isPresent());
         if (serves && !another) {
-            throw broken(node, " goes and holds the only started copy of ", shard);
+            throw broken(node, " is stopped and holds the only started copy of ", shard);
         }
     }
 }

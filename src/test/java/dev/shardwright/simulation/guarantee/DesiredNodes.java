@@ -5,7 +5,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import java.util.List;
 
-/** How many nodes of a role a spec asks for; the role data does the work of every tier. */
+/** The number of nodes with a role that a spec requests. The role data includes every data tier. */
 final class DesiredNodes {
     private DesiredNodes() {}
 

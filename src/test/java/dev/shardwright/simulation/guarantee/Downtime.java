@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The members that the operator has taken down and that are not back yet. */
+/** The members that the operator has stopped for a restart and that have not rejoined yet. */
 final class Downtime {
-    private final Map<String, EsNode> ended = new HashMap<>(); // the process that was ended, by name of the node
+    private final Map<String, EsNode> ended = new HashMap<>(); // the stopped process, by node name
 
     void begins(EsNode process) {
         ended.put(process.name(), process);
     }
 
-    /** Forgets nodes that are members again, by another process. */
+    /** Removes the nodes that have rejoined with a new process. */
     void update(World world) {
         ended.entrySet().removeIf(e -> world.member(e.getKey())
                 .filter(now -> now != e.getValue() && world.elasticsearch().isReady(now))
                 .isPresent());
     }
 
-    /** The processes that were ended. */
+    /** The stopped processes. */
     Stream<EsNode> processes() {
         return ended.values().stream();
     }

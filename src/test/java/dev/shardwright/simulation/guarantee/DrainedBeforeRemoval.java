@@ -3,7 +3,10 @@ package dev.shardwright.simulation.guarantee;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.Shard;
 
-/** Guarantee 3 and 8: a node is removed only when it holds no shard, relocating ones counted, and no last copy lies on its volume. */
+/**
+ * Guarantee 3: a node is removed only when it holds no shard copy, including relocating ones, and its volume
+ * does not have the last copy of a shard.
+ */
 final class DrainedBeforeRemoval implements Guarantee {
     @Override
     public void before(World world, TakeDown takeDown) {

@@ -8,22 +8,22 @@ import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.stream.Stream;
 
-/** Something that must hold whatever happens. It judges by the truth, which the operator never sees. */
+/** A property that must always hold. It is checked against the real state, which the operator cannot see. */
 interface Guarantee {
 
-    /** The operator is about to end processes. */
+    /** Called before the operator stops processes. */
     default void before(World world, TakeDown takeDown) {}
 
-    /** The operator is about to write or delete an object. */
+    /** Called before the operator applies or deletes an object. */
     default void writes(World world, HasMetadata object) {}
 
-    /** A pass has ended. */
-    default void after(World world, ReconcileResult pass) {}
+    /** Called after each reconcile. */
+    default void after(World world, ReconcileResult result) {}
 
-    /** Anything has happened. */
+    /** Called after each event. */
     default void always(World world) {}
 
-    /** What does not hold, in pieces that make a sentence. */
+    /** Creates the violation. Its message is the concatenation of the parts. */
     default Violation broken(Object... what) {
         return new Violation(
                 getClass().getSimpleName(), Stream.of(what).map(String::valueOf).collect(joining()));

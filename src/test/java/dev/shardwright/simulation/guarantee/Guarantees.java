@@ -15,14 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** All guarantees. Sees what the operator is about to do to pods, and asks each of them. */
+/** Checks all guarantees. Derives from the operator's writes which pods will stop. */
 public final class Guarantees implements OperatorWrites {
     private final World world;
     private final Downtime downtime = new Downtime();
     private final List<Guarantee> all;
     private Optional<ReconcileResult> last = Optional.empty();
 
-    /** Those of a world. */
     public Guarantees(World world) {
         this.world = world;
         this.all = List.of(
@@ -32,37 +31,41 @@ public final class Guarantees implements OperatorWrites {
                 new DrainedBeforeRemoval(),
                 new OneIntent(),
                 new CopiesKept(downtime),
-                new BudgetHeld(downtime),
+                new MaxUnavailableRespected(downtime),
                 new OneZoneDown(downtime),
-                new TierStays(downtime),
+                new RoleStaysAvailable(downtime),
                 new HealthyBeforeRestart(),
-                new MovesEnd(),
+                new RelocationsFinish(),
                 new RestartAnnounced(),
                 new MastersLast(),
                 new RestartHasReason(),
                 new ReplacedBeforeLeaving(downtime),
-                new VotesGoOneByOne(),
-                new PauseHeld(),
-                new PlanSaysWhy(),
-                new ForeignThingsSurvive(),
+                new OneVotingExclusionAtATime(),
+                new NoWritesWhilePaused(),
+                new WaitingHasReason(),
+                new ForeignStateKept(),
                 new NothingLost());
     }
 
-    /** After anything has happened. */
+    /** Call this after each event. */
     public void check() {
         downtime.update(world);
         all.forEach(g -> g.always(world));
     }
 
-    /** A pass has ended. */
-    public void passed(ReconcileResult pass) {
-        last = Optional.of(pass);
-        all.forEach(g -> g.after(world, pass));
+    /** Call this after each reconcile. */
+    public void reconciled(ReconcileResult result) {
+        last = Optional.of(result);
+        all.forEach(g -> g.after(world, result));
     }
 
-    /** How the last pass ended. */
-    public Optional<ReconcileResult> lastPass() {
+    public Optional<ReconcileResult> lastReconcile() {
         return last;
+    }
+
+    @Override
+    public void patches(HasMetadata object) {
+        all.forEach(g -> g.writes(world, object));
     }
 
     @Override
@@ -70,7 +73,7 @@ public final class Guarantees implements OperatorWrites {
         all.forEach(g -> g.writes(world, wanted));
         if (wanted instanceof StatefulSet set) {
             String name = set.getMetadata().getName();
-            // A new one takes the pods that an earlier one left behind, and stops those above its size.
+            // A new StatefulSet adopts orphaned pods, and deletes those above its replica count.
             int has = before.map(b -> ((StatefulSet) b).getSpec().getReplicas())
                     .or(() -> Ordinals.count(
                             name + "-", world.store().list(Pod.class).stream().map(p -> p.getMetadata()
@@ -120,7 +123,9 @@ public final class Guarantees implements OperatorWrites {
         return world.mayHibernate() ? TakeDown.Kind.HIBERNATE : TakeDown.Kind.REMOVE;
     }
 
-    /** If somebody has just deleted the StatefulSet, the operator makes it again, as long as the spec has its pool. */
+    /**
+     * Whether the pod is created again. The operator recreates a deleted StatefulSet if the spec still has its pool.
+     */
     private boolean comesBack(Pod pod) {
         String name = pod.getMetadata().getName();
         int dash = name.lastIndexOf('-');

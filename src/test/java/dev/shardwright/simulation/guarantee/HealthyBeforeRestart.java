@@ -6,8 +6,8 @@ import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.Optional;
 
 /**
- * Guarantee 5: no member is restarted while a shard is missing or recovering, unless no node could take it or the user has
- * overridden the rule.
+ * Guarantee 5: no member is restarted while a shard is missing or recovering, unless no node could take it or the user
+ * has overridden the rule.
  */
 final class HealthyBeforeRestart implements Guarantee {
     private long version = -1;
@@ -32,7 +32,7 @@ final class HealthyBeforeRestart implements Guarantee {
     public void before(World world, TakeDown takeDown) {
         boolean overridden =
                 world.resource().live().getSpec().update().ignoreRules().contains(OverridableRule.ClusterNotHealthy);
-        boolean known = recovering.isPresent() && world.clock().now() - since > World.FACTS_LAST;
+        boolean known = recovering.isPresent() && world.clock().now() - since > World.MAX_FACTS_AGE;
         if (takeDown.is(TakeDown.Kind.RESTART) && known && !overridden) {
             takeDown.nodes().stream().flatMap(n -> world.member(n).stream()).forEach(n -> {
                 throw broken(n, " is restarted while ", recovering.get(), " is missing or recovering");

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Guarantee 5: no master is restarted while a node that is none has yet to be, and no dedicated one into a newer version
- * than a data node runs.
+ * Guarantee 5: no master is restarted while a node without the master role still needs a restart. No dedicated master
+ * is upgraded to a newer version than a data node runs.
  */
 final class MastersLast implements Guarantee {
     @Override
@@ -29,7 +29,7 @@ final class MastersLast implements Guarantee {
             boolean master = world.member(node).filter(EsNode::isMasterEligible).isPresent();
             if (master && world.isSpecSettled()) {
                 outdated(world).ifPresent(other -> {
-                    throw broken(node, " is restarted before ", other, ", which is no master");
+                    throw broken(node, " is restarted before ", other, ", which is not a master");
                 });
             }
             boolean dedicated = world.member(node)

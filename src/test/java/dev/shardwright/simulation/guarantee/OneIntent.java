@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Guarantee 4: one intent for each node. What is drained or to be removed is never restarted, if anything runs there. */
+/** Guarantee 4: each node has one intent. A running node that is being drained or removed is never restarted. */
 final class OneIntent implements Guarantee {
     private final List<String> restarted = new ArrayList<>();
 
@@ -34,9 +34,9 @@ final class OneIntent implements Guarantee {
     }
 
     @Override
-    public void after(World world, ReconcileResult pass) {
+    public void after(World world, ReconcileResult result) {
         Set<String> names = new HashSet<>();
-        for (NodePlan node : pass.plan().nodes()) {
+        for (NodePlan node : result.plan().nodes()) {
             if (!names.add(node.node())) {
                 throw broken("two intents for ", node.node());
             }

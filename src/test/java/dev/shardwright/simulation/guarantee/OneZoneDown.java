@@ -4,7 +4,7 @@ import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
-/** Where the spec knows zones, no two nodes of different zones are down at once for a planned change. */
+/** If the spec has a zone key, nodes of different zones are never down at once for a planned change. */
 final class OneZoneDown implements Guarantee {
     private final Downtime downtime;
 
@@ -23,11 +23,12 @@ final class OneZoneDown implements Guarantee {
         for (String node : takeDown.nodes()) {
             downtime.nodes().stream()
                     .filter(other -> !other.equals(node) && world.member(node).isPresent())
-                    // A pod that has no place yet comes back to where its volume is.
+                    // A pod that is not scheduled yet returns to the zone of its volume.
                     .filter(other -> zone(world, other).isPresent()
                             && !zone(world, other).equals(zone(world, node)))
                     .forEach(other -> {
-                        throw broken(node, " goes in ", zone(world, node), " while ", other, " is down elsewhere");
+                        throw broken(
+                                node, " is stopped in ", zone(world, node), " while ", other, " is down elsewhere");
                     });
         }
     }

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Guarantee 2: whoever is taken down, a majority of the voters stays up. A restart of one of two masters cannot keep it; a
- * removal always can, as the vote goes first.
+ * Guarantee 2: when the operator stops nodes, a majority of the voting nodes keeps running. This is impossible for the
+ * restart of one of two masters. It is always possible for a removal, because the node is first excluded from voting.
  */
 final class QuorumKept implements Guarantee {
     private static final int SPARE_ONE = 3;
@@ -30,7 +30,7 @@ final class QuorumKept implements Guarantee {
         Set<String> left = new HashSet<>(up);
         takeDown.nodes().forEach(n -> world.member(n).map(EsNode::id).ifPresent(left::remove));
         if (votes.isMajority(up) && !votes.isMajority(left)) {
-            throw broken(takeDown, " goes, and ", left, " is left of the voters ", votes.config());
+            throw broken(takeDown, " leaves only ", left, " running, of the voters ", votes.config());
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Nobody begins to leave before there are as many others as are wanted for each of its roles; one fewer where there is no
- * room for another one.
+ * The removal of a node begins only when each of its roles has the desired number of other nodes, or one fewer if
+ * maxSurge is 0.
  */
 final class ReplacedBeforeLeaving implements Guarantee {
     private final Downtime downtime;
@@ -57,7 +57,7 @@ final class ReplacedBeforeLeaving implements Guarantee {
                     .count();
             int wanted = DesiredNodes.of(spec, role);
             if (left < wanted - fewer) {
-                throw broken(node, " begins to leave, and ", left, " of ", wanted, " are there for the role ", role);
+                throw broken(node, " begins to leave, and ", left, " of ", wanted, " nodes remain for the role ", role);
             }
         }
     }

@@ -2,7 +2,10 @@ package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.simulation.World;
 
-/** Where Elasticsearch can be told of a restart it has been told: it keeps the place of what lies on the node. */
+/**
+ * If Elasticsearch has the node shutdown API, a restart is registered first. Elasticsearch then waits longer for the
+ * node's shard copies.
+ */
 final class RestartAnnounced implements Guarantee {
     @Override
     public void before(World world, TakeDown takeDown) {
@@ -14,7 +17,7 @@ final class RestartAnnounced implements Guarantee {
                 .filter(n -> world.elasticsearch().isReady(n)
                         && !world.elasticsearch().routing().shutdowns().containsKey(n.id()))
                 .forEach(n -> {
-                    throw broken(n, " is restarted, and Elasticsearch does not know of it");
+                    throw broken(n, " is restarted without a registered shutdown");
                 });
     }
 }

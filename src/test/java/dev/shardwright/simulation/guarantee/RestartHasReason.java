@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Map;
 import java.util.Optional;
 
-/** Guarantee 7: a member that is as the spec wants it is not restarted. */
+/** Guarantee 7: a member that matches the spec is not restarted. */
 final class RestartHasReason implements Guarantee {
     @Override
     public void before(World world, TakeDown takeDown) {
@@ -25,7 +25,7 @@ final class RestartHasReason implements Guarantee {
                     && world.isCalm()
                     && !losesVolume(world, node)
                     && runs(world, node).equals(next(world, node))) {
-                throw broken(node, " is restarted and nothing changes by it");
+                throw broken(node, " is restarted although its revision is current");
             }
         }
     }
@@ -37,12 +37,12 @@ final class RestartHasReason implements Guarantee {
                 .isPresent();
     }
 
-    /** What its pod was made from. */
+    /** The revision of the node's current pod. */
     static Optional<String> runs(World world, String node) {
         return world.store().get(Pod.class, node).flatMap(RestartHasReason::revision);
     }
 
-    /** What its next pod will be made from. */
+    /** The revision of the node's next pod. */
     static Optional<String> next(World world, String node) {
         return world.store()
                 .get(StatefulSet.class, node.substring(0, node.lastIndexOf('-')))

@@ -3,13 +3,12 @@ package dev.shardwright.simulation.guarantee;
 import java.util.List;
 
 /**
- * The operator is about to end processes.
+ * The processes that the operator is about to stop.
  *
- * @param nodes whose pods go
- * @param kind  what for
+ * @param nodes the nodes whose pods are deleted
+ * @param kind  the purpose
  */
 record TakeDown(List<String> nodes, Kind kind) {
-    /** Whether the nodes come back. */
     enum Kind {
         RESTART,
         REMOVE,

@@ -7,8 +7,8 @@ import java.util.List;
 
 /** The errors of the Kubernetes API. */
 final class ApiFault {
-    /** What may befall any write: conflict, too many requests, server errors, and no answer at all. */
-    static final List<Integer> PASSING = List.of(409, 429, 500, 503, 0);
+    /** Transient errors of any write: conflict, too many requests, server errors, and a timeout (0). */
+    static final List<Integer> TRANSIENT = List.of(409, 429, 500, 503, 0);
 
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;

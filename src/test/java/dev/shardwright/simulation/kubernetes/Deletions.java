@@ -8,13 +8,15 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 
-/** How objects go: pods when their processes have ended, claims when no pod uses them, StatefulSets with their pods or without. */
+/**
+ * Deletes objects: pods after their processes have stopped, volume claims when no pod uses them, and StatefulSets with
+ * or without their pods.
+ */
 public final class Deletions {
     private final VirtualClock clock;
     private final SeededRandom random;
     private final ObjectStore store;
 
-    /** Deletes from the store. */
     public Deletions(VirtualClock clock, SeededRandom random, ObjectStore store) {
         this.clock = clock;
         this.random = random;
@@ -26,7 +28,7 @@ public final class Deletions {
         });
     }
 
-    /** Deletes an object; whether its children are left behind. */
+    /** Deletes an object. With {@code leaveChildren}, the pods of a StatefulSet are orphaned. */
     public void delete(HasMetadata object, boolean leaveChildren) {
         switch (object) {
             case Pod pod -> terminate(pod);
@@ -37,7 +39,7 @@ public final class Deletions {
         }
     }
 
-    /** The kubelet hears of it by the time stamp. */
+    /** Sets the deletion timestamp. The kubelet then stops the pod. */
     private void terminate(Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() == null) {
             mark(pod);

@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The Kubernetes nodes, and where pods go on them. */
+/** The Kubernetes nodes, and the placement of pods on them. */
 public final class Hosts {
     private static final int ZONES = 3;
 
     private final Map<String, String> zones = new LinkedHashMap<>();
     private final Set<String> down = new TreeSet<>();
 
-    /** So many hosts, spread over three zones. */
+    /** Creates this number of hosts, spread over three zones. */
     public Hosts(int count) {
         for (int i = 0; i < count; i++) {
             zones.put("host-" + i, "zone-" + i % ZONES);
         }
     }
 
-    /** Zone of each host, in the order of the hosts: who picks one at random gets the same one in every process. */
+    /** The zone of each host. The order is fixed, so that the same seed picks the same host in every JVM. */
     public Map<String, String> zones() {
         return Collections.unmodifiableMap(zones);
     }
@@ -34,13 +34,13 @@ public final class Hosts {
         return !down.contains(host);
     }
 
-    /** Those that do not run, in the order of the hosts. */
+    /** The hosts that are down, in a fixed order. */
     public List<String> down() {
         return zones.keySet().stream().filter(h -> !isUp(h)).toList();
     }
 
-    /** A host dies or comes back. */
-    public void become(String host, boolean up) {
+    /** Marks a host as up or down. */
+    public void setUp(String host, boolean up) {
         if (up) {
             down.remove(host);
         } else {
@@ -48,7 +48,7 @@ public final class Hosts {
         }
     }
 
-    /** The host for a pod: one with the fewest pods; none for a pod that asks for what no host has. */
+    /** Picks a host with the fewest pods. Empty for a pod with a node selector, because no host has labels. */
     Optional<String> place(Pod pod, List<Pod> others, SeededRandom random) {
         Map<String, String> selector = pod.getSpec().getNodeSelector();
         if (selector != null && !selector.isEmpty()) {

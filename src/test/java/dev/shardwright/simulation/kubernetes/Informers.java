@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * The operator's caches: each kind runs behind the API server by a lag of its own, that changes. The operator's own writes
- * are seen at once.
+ * The operator's informer caches. Each kind lags behind the API server by its own, varying delay. The operator's own
+ * writes are visible immediately.
  */
 public final class Informers implements Children {
     private final VirtualClock clock;
@@ -56,7 +56,7 @@ public final class Informers implements Children {
         }
     }
 
-    /** Fresh lists of all that is there, then by watches. */
+    /** Lists all existing objects, and then watches them. */
     public Informers(
             VirtualClock clock,
             SeededRandom random,
@@ -76,12 +76,12 @@ public final class Informers implements Children {
         store.watch(this::changed);
     }
 
-    /** From now on events take up to this many milliseconds. */
+    /** Sets the maximum delay of events, in milliseconds. */
     public void lag(int upTo) {
         slowest = upTo;
     }
 
-    /** The operator is dead: nothing more is seen. */
+    /** Stops receiving events, because the operator has stopped. */
     public void close() {
         running = false;
     }

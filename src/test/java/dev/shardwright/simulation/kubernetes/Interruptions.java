@@ -4,20 +4,19 @@ import dev.shardwright.simulation.Fault;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 
-/** What can break into an effect of the operator: the API's errors, before or after the write took place, and its own death. */
+/** Interrupts the operator's calls with API errors, before or after the write takes effect, and with crashes. */
 public final class Interruptions {
     private final SeededRandom random;
     private final Trace trace;
     private int errors;
     private int crashes;
 
-    /** None at first. */
     public Interruptions(SeededRandom random, Trace trace) {
         this.random = random;
         this.trace = trace;
     }
 
-    /** The operator's process ends here. */
+    /** Thrown to simulate a crash of the operator's process. */
     public static final class OperatorCrash extends Error {
         private static final long serialVersionUID = 1L;
 
@@ -26,27 +25,27 @@ public final class Interruptions {
         }
     }
 
-    /** From now on, how many of a hundred calls fail, and at how many the operator dies. */
-    public void become(int errorPercent, int crashPercent) {
+    /** Sets the percentage of calls that fail, and the percentage at which the operator crashes. */
+    public void setFaultRates(int errorPercent, int crashPercent) {
         errors = errorPercent;
         crashes = crashPercent;
     }
 
-    /** Before an effect. */
+    /** May fail or crash before a call takes effect. */
     public void before(String effect) {
         interrupt(effect, "before");
     }
 
-    /** After an effect that took place. */
+    /** May fail or crash after a call has taken effect. */
     public void after(String effect) {
         interrupt(effect, "after");
     }
 
-    /** Between two effects, where there is no API that could fail. */
+    /** May crash between two calls. No API error is possible here. */
     public void between(String effect) {
         if (random.percent(crashes)) {
             trace.count(Fault.CRASH);
-            trace.say("operator", "CRASHES at: ", effect);
+            trace.log("operator", "CRASHES at: ", effect);
             throw new OperatorCrash(effect);
         }
     }
@@ -54,9 +53,9 @@ public final class Interruptions {
     private void interrupt(String effect, String when) {
         between(when + " " + effect);
         if (random.percent(errors)) {
-            int code = random.pick(ApiFault.PASSING);
+            int code = random.pick(ApiFault.TRANSIENT);
             trace.count(Fault.API_ERROR);
-            trace.say("api", "answers ", code, " ", when, ": ", effect);
+            trace.log("api", "answers ", code, " ", when, ": ", effect);
             throw ApiFault.of(code, "simulated");
         }
     }

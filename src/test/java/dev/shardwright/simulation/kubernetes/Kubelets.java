@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Scheduler and kubelets: pods are placed, prepared, started, become ready, crash, and end. */
+/** The scheduler and the kubelets: schedule, prepare, start and stop pods, and report their readiness and crashes. */
 public final class Kubelets {
     private final VirtualClock clock;
     private final SeededRandom random;
@@ -62,10 +62,10 @@ public final class Kubelets {
         elasticsearch.onReadiness(this::readiness);
     }
 
-    /** A host dies at once, with all that runs on it. */
+    /** A host fails immediately, with all its processes. */
     public void lose(String host) {
-        trace.say("kubernetes", "HOST LOST ", host);
-        hosts.become(host, false);
+        trace.log("kubernetes", "HOST LOST ", host);
+        hosts.setUp(host, false);
         for (Pod pod : on(host)) {
             Optional<Running> process =
                     Optional.ofNullable(running.remove(pod.getMetadata().getUid()));
@@ -76,10 +76,10 @@ public final class Kubelets {
         }
     }
 
-    /** A lost host comes back: what was to end has ended, what was not starts anew. */
+    /** A failed host recovers: its terminating pods are removed, and its other pods start again. */
     public void bringBack(String host) {
-        trace.say("kubernetes", "host back ", host);
-        hosts.become(host, true);
+        trace.log("kubernetes", "host back ", host);
+        hosts.setUp(host, true);
         for (Pod pod : on(host)) {
             if (pod.getMetadata().getDeletionTimestamp() != null) {
                 store.remove(pod);
@@ -126,7 +126,7 @@ public final class Kubelets {
         String image = pod.getSpec().getContainers().getFirst().getImage();
         if (claim.isEmpty() || !pod.getSpec().getVolumes().stream().allMatch(this::canMount)) {
             soon(1_000, 2_000, pod, this::start);
-        } else if (isNowhere(image)) {
+        } else if (cannotBePulled(image)) {
             report(pod, PodStatuses.waiting("ImagePullBackOff"));
         } else {
             run(pod, image, claim.get());
@@ -167,18 +167,18 @@ public final class Kubelets {
                 prepare.report(),
                 ip,
                 clock.instant(),
-                pod.getSpec().getContainers().stream().anyMatch(c -> isNowhere(c.getImage())));
+                pod.getSpec().getContainers().stream().anyMatch(c -> cannotBePulled(c.getImage())));
         running.put(pod.getMetadata().getUid(), process);
         report(pod, process.status(false));
-        trace.say("kubelet", "starts ", node.name(), ", ", version, ", ", prepare.report());
+        trace.log("kubelet", "starts ", node.name(), ", ", version, ", ", prepare.report());
         elasticsearch.start(node);
     }
 
-    private static boolean isNowhere(String image) {
+    private static boolean cannotBePulled(String image) {
         return image.startsWith("nowhere/");
     }
 
-    /** As a variable, cluster.initial_master_nodes wins over elasticsearch.yml; an empty one is ignored. */
+    /** The environment variable cluster.initial_master_nodes overrides elasticsearch.yml, unless it is empty. */
     private static Optional<List<String>> initialMasters(Pod pod) {
         return pod.getSpec().getContainers().getFirst().getEnv().stream()
                 .filter(e -> e.getName().equals("cluster.initial_master_nodes"))
@@ -195,7 +195,7 @@ public final class Kubelets {
                         .isPresent())
                 .ifPresent(p -> soon(200, 1_500, p, now -> {
                     Running process = running.get(now.getMetadata().getUid());
-                    if (process != null && process.node == node && elasticsearch.saysReady(node) == ready) {
+                    if (process != null && process.node == node && elasticsearch.wasReportedReady(node) == ready) {
                         report(now, process.status(ready));
                     }
                 }));
@@ -211,7 +211,7 @@ public final class Kubelets {
             clock.after(random.between(50, 1_000), () -> store.current(pod).ifPresent(store::remove));
             return;
         }
-        trace.say("kubelet", "stops ", process.node.name());
+        trace.log("kubelet", "stops ", process.node.name());
         elasticsearch.stop(process.node);
         clock.after(random.between(300, 8_000), () -> store.current(pod).ifPresent(store::remove));
     }

@@ -7,14 +7,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
 /**
- * What a node's elasticsearch.yml says, as far as the simulation understands it.
+ * The settings of a node's elasticsearch.yml that the simulation uses.
  *
  * @param roles     node.roles
- * @param drainable whether the node bears the attribute by which the operator drains nodes
- * @param valid     whether Elasticsearch starts with it
+ * @param drainable whether the node has the attribute that the operator uses for drains
+ * @param valid     whether Elasticsearch starts with this file
  */
 record NodeConfig(List<String> roles, boolean drainable, boolean valid) {
-    /** A setting that no Elasticsearch knows. */
+    /** A setting that Elasticsearch rejects. */
     static final String INVALID_SETTING = "simulated.invalid";
 
     private static final ObjectMapper JSON = new ObjectMapper();

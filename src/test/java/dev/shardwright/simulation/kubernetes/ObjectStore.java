@@ -16,33 +16,31 @@ public final class ObjectStore {
     private final List<Watcher> watchers = new ArrayList<>();
     private long version;
 
-    /** An empty store. */
     public ObjectStore(VirtualClock clock) {
         this.clock = clock;
     }
 
-    /** Hears of every change, at once. */
+    /** Receives every change immediately. */
     public interface Watcher {
-        /** An object was made or changed, or has gone. */
+        /** An object was created, updated or removed. */
         void changed(Class<? extends HasMetadata> kind, HasMetadata object, boolean gone);
     }
 
-    /** Tells somebody of every change from now on. */
+    /** Registers a watcher for all later changes. */
     public void watch(Watcher watcher) {
         watchers.add(watcher);
     }
 
-    /** One object. */
     public <T extends HasMetadata> Optional<T> get(Class<T> kind, String name) {
         return Optional.ofNullable(kind.cast(of(kind).get(name)));
     }
 
-    /** All objects of a kind, in the order in which they were made. */
+    /** All objects of a kind, in the order of their creation. */
     public <T extends HasMetadata> List<T> list(Class<T> kind) {
         return of(kind).values().stream().map(kind::cast).toList();
     }
 
-    /** Takes a new object in, and gives it an identity. */
+    /** Stores a new object and gives it a UID. */
     public <T extends HasMetadata> T create(T wanted) {
         T object = ShallowCopy.copy(wanted);
         version++;
@@ -52,7 +50,7 @@ public final class ObjectStore {
         return keep(object);
     }
 
-    /** Changes a copy of an object and keeps that. */
+    /** Changes a copy of an object and stores the copy. */
     public <T extends HasMetadata> T update(T object, Consumer<T> change) {
         T copy = ShallowCopy.copy(object);
         change.accept(copy);
@@ -60,16 +58,15 @@ public final class ObjectStore {
         return keep(copy);
     }
 
-    /** Lets an object go. */
     public void remove(HasMetadata object) {
         if (of(object.getClass()).remove(object.getMetadata().getName()) != null) {
             version++;
-            tell(object, true);
+            notifyWatchers(object, true);
         }
     }
 
-    /** The very object, as it is now; empty when it is gone or another one of that name. */
-    @SuppressWarnings("unchecked") // Filed by its class.
+    /** The current version of an object. Empty if it was removed, or replaced by an object with another UID. */
+    @SuppressWarnings("unchecked") // Objects are stored by class.
     public <T extends HasMetadata> Optional<T> current(T object) {
         return Optional.ofNullable(
                         (T) of(object.getClass()).get(object.getMetadata().getName()))
@@ -80,11 +77,11 @@ public final class ObjectStore {
     private <T extends HasMetadata> T keep(T object) {
         object.getMetadata().setResourceVersion(Long.toString(version));
         of(object.getClass()).put(object.getMetadata().getName(), object);
-        tell(object, false);
+        notifyWatchers(object, false);
         return object;
     }
 
-    private void tell(HasMetadata object, boolean gone) {
+    private void notifyWatchers(HasMetadata object, boolean gone) {
         watchers.forEach(w -> w.changed(object.getClass(), object, gone));
     }
 

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.time.Instant;
 
-/** What a kubelet reports of a pod. */
+/** The pod statuses that a kubelet reports. */
 final class PodStatuses {
     private PodStatuses() {}
 
@@ -59,7 +59,7 @@ final class PodStatuses {
                         .build());
     }
 
-    /** The same, but another container of the pod cannot start. */
+    /** The status of a running pod whose sidecar container cannot start. */
     static PodStatus withBrokenHelper(PodStatus running, boolean ready) {
         return new PodStatusBuilder(running)
                 .editMatchingCondition(c -> c.getType().equals("Ready"))
@@ -79,7 +79,7 @@ final class PodStatuses {
                 .build();
     }
 
-    static PodStatus crashing(String report, String ip, String lastWords) {
+    static PodStatus crashing(String report, String ip, String terminationMessage) {
         return started(
                 report,
                 ip,
@@ -93,7 +93,7 @@ final class PodStatuses {
                         .withNewLastState()
                         .withNewTerminated()
                         .withExitCode(1)
-                        .withMessage(lastWords)
+                        .withMessage(terminationMessage)
                         .endTerminated()
                         .endLastState()
                         .build());

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the prepare script does with the offer to form a cluster.
+ * Simulates how the prepare script handles the bootstrap ConfigMap (the offer to form a cluster).
  *
- * @param report         its last words
+ * @param report         its termination message
  * @param initialMasters cluster.initial_master_nodes; empty when it is not set
  */
 record Prepare(String report, List<String> initialMasters) {
 
-    /** Runs it over a volume. */
+    /** Runs the script on a volume. */
     static Prepare run(Volume volume, Optional<ConfigMap> offer) {
         String state = volume.nodeId().isPresent() ? "present" : "empty";
         if (offer.isEmpty()) {

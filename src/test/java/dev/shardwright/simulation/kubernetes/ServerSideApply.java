@@ -21,8 +21,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Server-side apply by one manager, by force: its fields become as it says, those that it no longer names go, those of
- * others stay. Finer than an object's labels and annotations only where somebody else writes too.
+ * Forced server-side apply by one field manager: sets the applied fields, removes those that are no longer applied, and
+ * keeps the fields of other managers. Apart from labels and annotations, single fields are merged only where another
+ * manager writes too.
  */
 final class ServerSideApply {
     private final ObjectStore store;
@@ -33,7 +34,7 @@ final class ServerSideApply {
         this.store = store;
     }
 
-    /** The object as it is after the apply. */
+    /** Returns the object after the apply. */
     <T extends HasMetadata> T apply(T wanted) {
         check(wanted);
         return live(wanted).map(existing -> merge(existing, wanted)).orElseGet(() -> {
@@ -43,7 +44,7 @@ final class ServerSideApply {
         });
     }
 
-    /** A merge patch of labels and annotations: null takes one away, whoever set it. */
+    /** A merge patch of labels and annotations. A null value removes the key, whichever manager set it. */
     <T extends HasMetadata> T patchMetadata(T object, Map<String, String> labels, Map<String, String> annotations) {
         check(object);
         return store.update(live(object).orElseThrow(() -> ApiFault.notFound(object)), o -> {
@@ -78,7 +79,7 @@ final class ServerSideApply {
         existing.ifPresent(e -> checkImmutable(e, wanted));
     }
 
-    @SuppressWarnings("unchecked") // Filed by its class.
+    @SuppressWarnings("unchecked") // Objects are stored by class.
     private <T extends HasMetadata> java.util.Optional<T> live(T like) {
         return (java.util.Optional<T>)
                 store.get(like.getClass(), like.getMetadata().getName());
@@ -144,7 +145,7 @@ final class ServerSideApply {
             case NetworkPolicy o -> o.getSpec().equals(((NetworkPolicy) other).getSpec());
             case ServiceAccount o -> true;
             case ControllerRevision o -> o.getData().equals(((ControllerRevision) other).getData());
-            default -> throw new IllegalArgumentException("nobody applies a " + one.getKind());
+            default -> throw new IllegalArgumentException("apply is not simulated for " + one.getKind());
         };
     }
 
@@ -162,7 +163,7 @@ final class ServerSideApply {
             case Service o -> o.setSpec(((Service) from).getSpec());
             case PodDisruptionBudget o -> o.setSpec(((PodDisruptionBudget) from).getSpec());
             case NetworkPolicy o -> o.setSpec(((NetworkPolicy) from).getSpec());
-            default -> throw new IllegalArgumentException("nobody applies a " + into.getKind());
+            default -> throw new IllegalArgumentException("apply is not simulated for " + into.getKind());
         }
     }
 

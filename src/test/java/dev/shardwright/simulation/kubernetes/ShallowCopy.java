@@ -15,11 +15,11 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 
-/** Copies of objects that share everything but the metadata: nobody changes a spec or a status in place. */
+/** Copies objects. A copy shares everything except the metadata, because no code changes a spec or status in place. */
 final class ShallowCopy {
     private ShallowCopy() {}
 
-    @SuppressWarnings("unchecked") // Each case makes its own kind.
+    @SuppressWarnings("unchecked") // Each case returns the type of its input.
     static <T extends HasMetadata> T copy(T object) {
         HasMetadata copy =
                 switch (object) {

@@ -6,24 +6,24 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Kubernetes API as the operator meets it. */
+/** The Kubernetes API as the operator uses it. */
 public final class SimKubernetes implements KubernetesApi {
     private final ObjectStore store;
     private final Deletions deletions;
     private final ServerSideApply serverSide;
     private final Interruptions interruptions;
-    private final OperatorWrites audience;
+    private final OperatorWrites listener;
     private final Trace trace;
     private int writes;
 
-    /** Works on the store; the audience hears of the operator's writes first. */
+    /** The listener receives each write before it takes effect. */
     public SimKubernetes(
-            ObjectStore store, Deletions deletions, Interruptions interruptions, OperatorWrites audience, Trace trace) {
+            ObjectStore store, Deletions deletions, Interruptions interruptions, OperatorWrites listener, Trace trace) {
         this.store = store;
         this.deletions = deletions;
         this.serverSide = new ServerSideApply(store);
         this.interruptions = interruptions;
-        this.audience = audience;
+        this.listener = listener;
         this.trace = trace;
     }
 
@@ -37,17 +37,17 @@ public final class SimKubernetes implements KubernetesApi {
         String effect = "apply " + ApiFault.name(object);
         interruptions.before(effect);
         serverSide.check(object);
-        audience.applies(live(object), object);
+        listener.applies(live(object), object);
         writes++;
         T written = serverSide.apply(object);
-        trace.say("operator", effect, " -> ", written.getMetadata().getResourceVersion());
+        trace.log("operator", effect, " -> ", written.getMetadata().getResourceVersion());
         interruptions.after(effect);
         return written;
     }
 
     @Override
     public <T extends HasMetadata> T create(T object) {
-        throw new AssertionError("not asked for");
+        throw new AssertionError("not simulated");
     }
 
     @Override
@@ -55,21 +55,22 @@ public final class SimKubernetes implements KubernetesApi {
             T object, Map<String, String> labels, Map<String, String> annotations) {
         String effect = "patch metadata of " + ApiFault.name(object);
         interruptions.before(effect);
+        listener.patches(object);
         writes++;
         T written = serverSide.patchMetadata(object, labels, annotations);
-        trace.say("operator", effect);
+        trace.log("operator", effect);
         interruptions.after(effect);
         return written;
     }
 
     @Override
     public void dryRun(HasMetadata object) {
-        interruptions.before("rehearse " + ApiFault.name(object));
+        interruptions.before("dry run " + ApiFault.name(object));
         serverSide.check(object);
     }
 
     @Override
-    @SuppressWarnings("unchecked") // Filed by its class.
+    @SuppressWarnings("unchecked") // Objects are stored by class.
     public <T extends HasMetadata> Optional<T> read(T like) {
         interruptions.before("read " + ApiFault.name(like));
         return (Optional<T>) live(like);
@@ -87,9 +88,9 @@ public final class SimKubernetes implements KubernetesApi {
         if (!same) {
             throw ApiFault.conflict(object, "precondition failed: UID or resourceVersion");
         }
-        audience.deletes(live, false);
+        listener.deletes(live, false);
         writes++;
-        trace.say("operator", effect);
+        trace.log("operator", effect);
         deletions.delete(live, false);
         interruptions.after(effect);
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * StatefulSets as Kubernetes runs them with Parallel and OnDelete: makes missing pods and claims, takes the highest ordinals
- * away, adopts orphans, never deletes a claim, and never replaces a pod that runs.
+ * The StatefulSet controller, with the policies Parallel and OnDelete. Creates missing pods and volume claims, deletes
+ * the pods with the highest ordinals, and adopts orphans. Never deletes a claim and never replaces a running pod.
  */
 public final class StatefulSetController {
     private final VirtualClock clock;
@@ -29,7 +29,7 @@ public final class StatefulSetController {
     private final Deletions deletions;
     private final Set<String> due = new HashSet<>();
 
-    /** Works on the store from now on. */
+    /** Starts to watch the store. */
     public StatefulSetController(VirtualClock clock, SeededRandom random, ObjectStore store, Deletions deletions) {
         this.clock = clock;
         this.random = random;
@@ -87,7 +87,7 @@ public final class StatefulSetController {
         if (owners.isEmpty() && pod.getMetadata().getDeletionTimestamp() == null) {
             return Optional.of(store.update(pod, p -> p.getMetadata().setOwnerReferences(List.of(reference(set)))));
         }
-        // A pod of an earlier StatefulSet of this name holds the name until it has gone.
+        // A pod of an earlier StatefulSet with this name blocks the pod name until it is removed.
         return Optional.of(pod);
     }
 

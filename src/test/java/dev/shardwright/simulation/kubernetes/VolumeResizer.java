@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 
-/** Enlarges a bound volume some time after its claim has asked for more. */
+/** Expands a bound volume some time after its claim has requested more storage. */
 public final class VolumeResizer {
     private final ObjectStore store;
 
-    /** Works on the store from now on. */
+    /** Starts to watch the store. */
     public VolumeResizer(VirtualClock clock, SeededRandom random, ObjectStore store) {
         this.store = store;
         store.watch((kind, object, gone) -> {

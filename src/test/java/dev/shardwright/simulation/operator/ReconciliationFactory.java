@@ -7,17 +7,19 @@ import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Planner;
 import java.util.Set;
 
-/** Makes the pass that the operator runs: the real one, or one with rules turned off, to see that this is noticed. */
+/** Creates the reconcile that the operator runs: the real one, or one with rules turned off to test the guarantees. */
 public interface ReconciliationFactory {
-    /** The pass as it is. */
+    /** The real reconcile. */
     ReconciliationFactory REAL = without(Set.of());
 
-    /** A pass for which rules are out of force. */
+    /** A reconcile with these rules turned off. */
     static ReconciliationFactory without(Set<NodeRule> rules) {
-        return (observer, keeper, actor) -> new Reconciliation(
-                observer, keeper, actor, (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, rules));
+        return (observer, credentialsSource, executor) -> new Reconciliation(
+                observer,
+                credentialsSource,
+                executor,
+                (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, rules));
     }
 
-    /** A pass by these. */
-    Reconciliation make(Observer observer, Reconciliation.CredentialsSource keeper, PlanExecutor actor);
+    Reconciliation make(Observer observer, Reconciliation.CredentialsSource credentialsSource, PlanExecutor executor);
 }

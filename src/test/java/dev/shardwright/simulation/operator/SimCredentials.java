@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Credentials that were made once: making keys costs more than everything else together. */
+/** Fixed credentials. Generating keys would take longer than the rest of the simulation. */
 final class SimCredentials {
     private SimCredentials() {}
 
-    /** The same, with a certificate of the user's that cannot be. */
+    /** The same credentials, with the problem that the Secret of the user's certificate is missing. */
     static Credentials flawed(Credentials c) {
         return new Credentials(
                 c.secrets(),

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Zones and facts; nobody refuses to make pods, and no spec names Secrets. */
+/** Provides zones and Elasticsearch facts. Pod creation never fails, and there are no user Secrets. */
 record SimExternalState(Hosts hosts, Supplier<ElasticsearchFacts> facts) implements ExternalState {
     @Override
     public Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets) {

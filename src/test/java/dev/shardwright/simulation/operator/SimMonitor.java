@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/** Polls and steps in virtual time, with the semantics of the operator's own monitor: one thing at a time, facts with their age. */
+/** Runs polls and steps in virtual time like the operator's real monitor: one at a time, and facts have an age. */
 final class SimMonitor implements ElasticsearchSteps {
     private static final int TIME_OUT = 5_000;
 
@@ -58,7 +58,7 @@ final class SimMonitor implements ElasticsearchSteps {
         this.readings = new ClusterReadings(clock);
     }
 
-    /** From now on that many of a hundred polls get no answer at all. */
+    /** Sets the percentage of polls that get no response. */
     void hang(int percent) {
         hanging = percent;
     }
@@ -140,7 +140,7 @@ final class SimMonitor implements ElasticsearchSteps {
                     TIME_OUT,
                     () -> operator.alive(this, () -> {
                         readings.invalidate();
-                        publish(troubled(FailureKind.TIMED_OUT), asked);
+                        publish(withPollFailure(FailureKind.TIMED_OUT), asked);
                     }));
             return;
         }
@@ -149,7 +149,7 @@ final class SimMonitor implements ElasticsearchSteps {
         clock.after(latency, () -> operator.alive(this, () -> publish(read, asked)));
     }
 
-    /** What was asked for before a change was requested says nothing of the time after it. */
+    /** Details from a poll that began before a change was requested are outdated, and are discarded. */
     private void publish(ElasticsearchFacts read, int asked) {
         ElasticsearchFacts before = facts;
         facts = read;
@@ -172,11 +172,11 @@ final class SimMonitor implements ElasticsearchSteps {
     private ElasticsearchFacts read() {
         var failure = readings.read(api, interest.depth());
         return failure.isPresent()
-                ? troubled(failure.get().problem())
+                ? withPollFailure(failure.get().problem())
                 : new ElasticsearchFacts(readings.known(), Optional.empty());
     }
 
-    private ElasticsearchFacts troubled(FailureKind problem) {
+    private ElasticsearchFacts withPollFailure(FailureKind problem) {
         Instant now = clock.instant();
         Instant since = facts.pollFailure().map(PollFailure::since).orElse(now);
         return new ElasticsearchFacts(facts.known(), Optional.of(new PollFailure(problem, "simulated", since, now)));

@@ -48,7 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The operator's process around the real pass: caches, monitor, status, and all that it forgets when it dies. */
+/** The operator's process around the real reconcile: caches, monitor, status, and the state that a crash loses. */
 public final class SimOperator {
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             StatefulSet.class,
@@ -75,37 +75,37 @@ public final class SimOperator {
     private final SimResource resource;
     private final Credentials credentials;
     private final ReconciliationFactory factory;
-    private final Consumer<ReconcileResult> audience;
-    private Optional<Life> life = Optional.empty();
+    private final Consumer<ReconcileResult> listener;
+    private Optional<OperatorProcess> process = Optional.empty();
     private int lag = 200;
     private int hanging;
-    private int passes;
+    private int reconciles;
     private int statusWrites;
 
-    /** All that lives in the memory of one process. */
-    private final class Life {
+    /** The in-memory state of one process. */
+    private final class OperatorProcess {
         private final Informers informers =
-                new Informers(clock, random.apart(), store, KINDS, () -> SimOperator.this.wake());
+                new Informers(clock, random.split(), store, KINDS, () -> SimOperator.this.wake());
         private final SimMonitor monitor =
-                new SimMonitor(clock, random.apart(), trace, elasticsearch, interruptions, SimOperator.this);
+                new SimMonitor(clock, random.split(), trace, elasticsearch, interruptions, SimOperator.this);
         private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
         private final RequeuePolicy pace = new RequeuePolicy();
-        private final Reconciliation pass;
+        private final Reconciliation reconcile;
         private ElasticCluster seen = resource.live();
         private boolean due;
         private int timer;
 
-        Life() {
+        OperatorProcess() {
             PendingDeletions expectations = new PendingDeletions();
             Applier applier = new Applier(kubernetes, informers);
-            PlanExecutor actor = new PlanExecutor(
+            PlanExecutor executor = new PlanExecutor(
                     applier,
                     new KubernetesActions(kubernetes, informers, expectations),
                     new ClaimCheck(kubernetes, informers),
                     monitor,
                     ElasticClusterSpec.REGISTRY);
             Observer observer = new Observer(informers, new SimExternalState(hosts, monitor::facts), expectations);
-            pass = factory.make(observer, this::keep, actor);
+            reconcile = factory.make(observer, this::keep, executor);
             informers.lag(lag);
             monitor.hang(hanging);
         }
@@ -129,7 +129,7 @@ public final class SimOperator {
             Hosts hosts,
             SimResource resource,
             ReconciliationFactory factory,
-            Consumer<ReconcileResult> audience) {
+            Consumer<ReconcileResult> listener) {
         this.clock = clock;
         this.random = random;
         this.trace = trace;
@@ -141,52 +141,52 @@ public final class SimOperator {
         this.resource = resource;
         this.credentials = SimCredentials.of(resource.live());
         this.factory = factory;
-        this.audience = audience;
+        this.listener = listener;
     }
 
-    /** A process starts, knowing nothing but what the API server has. */
+    /** Starts a process. It has only the state from the API server. */
     public void start() {
-        life = Optional.of(new Life());
+        process = Optional.of(new OperatorProcess());
         wake();
     }
 
-    /** The process ends for good. */
+    /** Stops the process without a restart. */
     public void stop() {
-        life.ifPresent(l -> l.informers.close());
-        life = Optional.empty();
+        process.ifPresent(l -> l.informers.close());
+        process = Optional.empty();
     }
 
-    /** The process dies, and another one comes after a while. */
+    /** Stops the process, and starts a new one after a delay. */
     public void crash() {
-        if (life.isPresent()) {
+        if (process.isPresent()) {
             stop();
             clock.after(random.between(500, 30_000), this::start);
         }
     }
 
-    /** From now on events come this late (milliseconds), and that many of a hundred polls hang. */
-    public void become(int newLag, int hangingPercent) {
+    /** Sets the maximum delay of events, in milliseconds, and the percentage of polls that hang. */
+    public void setFaultRates(int newLag, int hangingPercent) {
         lag = newLag;
         hanging = hangingPercent;
-        life.ifPresent(l -> {
+        process.ifPresent(l -> {
             l.informers.lag(lag);
             l.monitor.hang(hanging);
         });
     }
 
-    /** The user has changed the spec: the operator sees it after a while. */
+    /** Delivers the changed spec to the operator after a delay. */
     public void specChanged() {
         clock.after(
                 random.between(1, lag),
-                () -> life.ifPresent(l -> {
+                () -> process.ifPresent(l -> {
                     l.seen = resource.live();
                     wake();
                 }));
     }
 
-    /** How many passes there were. */
-    public int passes() {
-        return passes;
+    /** The number of reconciles so far. */
+    public int reconciles() {
+        return reconciles;
     }
 
     /** How many times the status was written. */
@@ -195,15 +195,15 @@ public final class SimOperator {
     }
 
     void wake() {
-        life.filter(l -> !l.due).ifPresent(l -> {
+        process.filter(l -> !l.due).ifPresent(l -> {
             l.due = true;
-            clock.after(random.between(1, 250), () -> alive(l.monitor, () -> pass(l)));
+            clock.after(random.between(1, 250), () -> alive(l.monitor, () -> reconcile(l)));
         });
     }
 
-    /** Does something for a process, if that still lives. */
+    /** Runs an action if the process of this monitor is still running. */
     void alive(SimMonitor monitor, Runnable what) {
-        if (life.filter(l -> l.monitor == monitor).isEmpty()) {
+        if (process.filter(l -> l.monitor == monitor).isEmpty()) {
             return;
         }
         try {
@@ -213,26 +213,26 @@ public final class SimOperator {
         }
     }
 
-    private void pass(Life l) {
+    private void reconcile(OperatorProcess l) {
         l.due = false;
-        passes++;
+        reconciles++;
         ReconcileResult result = run(l);
-        audience.accept(result);
+        listener.accept(result);
         watch(l, result);
         report(l, result);
     }
 
-    private ReconcileResult run(Life l) {
+    private ReconcileResult run(OperatorProcess l) {
         try {
-            return l.pass.run(l.seen, clock.instant());
+            return l.reconcile.run(l.seen, clock.instant());
         } catch (Violation e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new Violation("PassEnds", "in an error: " + e, e);
+            throw new Violation("ReconcileSucceeds", "the reconcile threw " + e, e);
         }
     }
 
-    private void watch(Life l, ReconcileResult result) {
+    private void watch(OperatorProcess l, ReconcileResult result) {
         boolean stored = l.informers
                 .get(Secret.class, SimResource.NAMESPACE, Names.operatorUser(SimResource.NAME))
                 .isPresent();
@@ -245,7 +245,7 @@ public final class SimOperator {
         }
     }
 
-    private void report(Life l, ReconcileResult report) {
+    private void report(OperatorProcess l, ReconcileResult report) {
         if (report.isTooEarly()) {
             return;
         }
@@ -264,15 +264,15 @@ public final class SimOperator {
         }
     }
 
-    /** A status that could not be written is an error of the pass: the framework tries it again. */
-    private void write(Life l, ElasticClusterStatus status) {
+    /** A failed status write is a reconcile error: the framework requeues the resource. */
+    private void write(OperatorProcess l, ElasticClusterStatus status) {
         try {
             interruptions.before("status");
             resource.report(status);
             statusWrites++;
             l.seen = resource.live();
             if (trace.isKept()) {
-                trace.say("operator", "status: ", SimResource.summary(status));
+                trace.log("operator", "status: ", SimResource.summary(status));
             }
             interruptions.after("status");
         } catch (KubernetesClientException e) {
@@ -280,8 +280,9 @@ public final class SimOperator {
         }
     }
 
-    private void later(Life l, Duration delay) {
+    private void later(OperatorProcess l, Duration delay) {
         int mine = ++l.timer;
-        clock.after(delay, () -> life.filter(now -> now == l && l.timer == mine).ifPresent(now -> wake()));
+        clock.after(
+                delay, () -> process.filter(now -> now == l && l.timer == mine).ifPresent(now -> wake()));
     }
 }

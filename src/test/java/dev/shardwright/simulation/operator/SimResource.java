@@ -5,19 +5,18 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 
-/** The ElasticCluster as the API server has it. */
+/** The ElasticCluster as stored in the API server. */
 public final class SimResource {
     public static final String NAMESPACE = "ns";
     public static final String NAME = "es";
 
     private ElasticCluster live;
 
-    /** As first applied. */
     public SimResource(ElasticClusterSpec spec) {
         live = make(1, spec, null);
     }
 
-    /** As it is now. */
+    /** The current version. */
     public ElasticCluster live() {
         return live;
     }
@@ -27,7 +26,7 @@ public final class SimResource {
         live = make(live.getMetadata().getGeneration() + 1, spec, live.getStatus());
     }
 
-    /** The user deletes the resource and applies another one of that name: nothing is recorded in it. */
+    /** The user deletes the resource and applies a new one with the same name. The new one has no status. */
     public void replace(ElasticClusterSpec spec) {
         live = make(live.getMetadata().getGeneration() + 1, spec, null);
     }

@@ -7,39 +7,38 @@ import dev.shardwright.simulation.SeededRandom;
 import java.util.List;
 import java.util.Map;
 
-/** What users change. Some of it is a mistake, which they take back after a while. */
+/** The changes that users make to a spec. Some are mistakes, which the user reverts after a while. */
 public enum Edit {
-    /** One more node, or two. */
+    /** Adds one or two nodes. */
     SCALE_UP(false, (spec, random) -> {
         NodePool pool = random.pick(spec.nodePools());
         return new SpecEditor(spec).pool(pool, p -> SpecEditor.replicas(p, p.replicas() + random.between(1, 2)));
     }),
-    /** One node fewer, or two. */
+    /** Removes one or two nodes. */
     SCALE_DOWN(false, (spec, random) -> {
         NodePool pool = random.pick(spec.nodePools());
         return new SpecEditor(spec)
                 .pool(pool, p -> SpecEditor.replicas(p, Math.max(1, p.replicas() - random.between(1, 2))));
     }),
-    /** A pool more. */
     ADD_POOL(false, (spec, random) -> {
         NodePool like = random.pick(spec.nodePools());
         return new SpecEditor(spec)
                 .plus(SpecEditor.replicas(
                         SpecEditor.named(like, like.name() + spec.nodePools().size()), random.between(1, 2)));
     }),
-    /** A pool fewer, where another one has its roles. */
+    /** Removes a pool if another pool has its roles. */
     REMOVE_POOL(false, (spec, random) -> {
         NodePool pool = random.pick(spec.nodePools());
         boolean replaced = spec.nodePools().stream()
                 .anyMatch(p -> !p.equals(pool) && p.roles().containsAll(pool.roles()));
         return replaced ? new SpecEditor(spec).minus(pool) : spec;
     }),
-    /** A pool under another name: other nodes, other volumes. */
+    /** Renames a pool, which replaces its nodes and volumes. */
     RENAME_POOL(false, (spec, random) -> {
         NodePool pool = random.pick(spec.nodePools());
         return new SpecEditor(spec).pool(pool, p -> SpecEditor.named(p, p.name() + "n"));
     }),
-    /** Masters and data nodes of their own instead of nodes that are both. */
+    /** Replaces a pool that has master and data roles with a master pool and a data pool. */
     SPLIT_POOL(false, (spec, random) -> spec.nodePools().stream()
             .filter(p -> p.isMasterEligible() && p.holdsShards())
             .findFirst()
@@ -60,12 +59,12 @@ public enum Edit {
     /** A newer version. */
     UPGRADE(false, (spec, random) -> new SpecEditor(spec)
             .version(spec.version().startsWith("7.") ? "8.19.4" : "8.19.21")),
-    /** Restart, please. */
+    /** A rolling restart. */
     RESTART(false, (spec, random) -> new SpecEditor(spec).restartTrigger("t" + random.between(0, 1_000))),
     /** Larger volumes. */
     GROW(false, (spec, random) -> new SpecEditor(spec)
             .pool(random.pick(spec.nodePools()), p -> SpecEditor.grown(p, random.between(1, 2)))),
-    /** Pods that no Kubernetes node takes. */
+    /** Pods that cannot be scheduled. */
     IMPOSSIBLE_SELECTOR(true, (spec, random) -> new SpecEditor(spec)
             .pool(
                     random.pick(spec.nodePools()),
@@ -76,13 +75,13 @@ public enum Edit {
             .pool(random.pick(spec.nodePools()), p -> SpecEditor.config(p, Map.of("simulated.invalid", true)))),
     /** An image that cannot be pulled. */
     BAD_IMAGE(true, (spec, random) -> new SpecEditor(spec).image("nowhere/elasticsearch:" + spec.version())),
-    /** A version to which there is no way, as every cluster here is newer. */
+    /** A downgrade, which is not allowed: every simulated cluster has a newer version. */
     FORBIDDEN_VERSION(true, (spec, random) -> new SpecEditor(spec).version("7.17.0")),
-    /** A certificate that is not there. */
+    /** A certificate Secret that does not exist. */
     MISSING_CERTIFICATE(true, (spec, random) -> new SpecEditor(spec).httpCertificate("nowhere")),
-    /** Nothing is to be changed for a while. */
+    /** Pauses the cluster for a while. */
     PAUSE(true, (spec, random) -> new SpecEditor(spec).paused(true)),
-    /** Everything stops for a while. */
+    /** Stops all nodes for a while. */
     HIBERNATE(true, (spec, random) -> new SpecEditor(spec).hibernate(true));
 
     private final boolean mistake;
@@ -97,7 +96,7 @@ public enum Edit {
         this.change = change;
     }
 
-    /** Whether it is taken back later. */
+    /** Whether the user reverts it later. */
     boolean isMistake() {
         return mistake;
     }

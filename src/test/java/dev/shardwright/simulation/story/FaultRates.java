@@ -3,28 +3,28 @@ package dev.shardwright.simulation.story;
 import dev.shardwright.simulation.SeededRandom;
 
 /**
- * What goes wrong from now on.
+ * How often each kind of fault occurs.
  *
- * @param apiErrors     per cent of the operator's calls to Kubernetes that fail, before or after their effect
- * @param crashes       per cent of its effects at which the operator dies
- * @param failures      per cent of requests to Elasticsearch that fail
- * @param gaps          per cent of answers that leave a node out
- * @param hanging       per cent of polls that get no answer
- * @param lag           how late events of Kubernetes come at most, in milliseconds
- * @param lostHosts     Kubernetes nodes that die for a while
- * @param deletedPods   pods that somebody deletes
+ * @param apiErrors   percentage of the operator's Kubernetes calls that fail, before or after they take effect
+ * @param crashes     percentage of its calls at which the operator crashes
+ * @param failures    percentage of Elasticsearch requests that fail
+ * @param gaps        percentage of responses that omit a node
+ * @param hanging     percentage of polls that get no response
+ * @param lag         maximum delay of Kubernetes events, in milliseconds
+ * @param lostHosts   number of Kubernetes nodes that fail for a while
+ * @param deletedPods number of pods that a user deletes
  */
 public record FaultRates(
         int apiErrors, int crashes, int failures, int gaps, int hanging, int lag, int lostHosts, int deletedPods) {
-    /** Nothing goes wrong. */
+    /** No faults. */
     public static final FaultRates NONE = new FaultRates(0, 0, 0, 0, 0, 200, 0, 0);
 
-    /** Whether events of Kubernetes come seconds late. */
+    /** Whether Kubernetes events arrive seconds late. */
     public boolean isLate() {
         return lag > 1_000;
     }
 
-    /** Mostly good; otherwise some of it is bad. */
+    /** No faults in 40% of the cases, otherwise a random selection of faults. */
     static FaultRates any(SeededRandom random) {
         if (random.percent(40)) {
             return NONE;

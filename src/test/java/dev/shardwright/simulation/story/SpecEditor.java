@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A spec with one thing changed. */
+/** Creates copies of a spec with one change. */
 record SpecEditor(ElasticClusterSpec spec) {
 
     ElasticClusterSpec pools(List<NodePool> pools) {
@@ -103,7 +103,7 @@ record SpecEditor(ElasticClusterSpec spec) {
                 spec.hibernate());
     }
 
-    /** The same nodes by another name and with other roles. */
+    /** A copy of the pool with another name and other roles. */
     static NodePool roles(NodePool p, String name, List<NodeRole> roles) {
         return new NodePool(
                 name, p.replicas(), roles, p.resources(), p.heap(), p.storage(), p.config(), p.podTemplate());
@@ -119,7 +119,7 @@ record SpecEditor(ElasticClusterSpec spec) {
                 name, p.replicas(), p.roles(), p.resources(), p.heap(), p.storage(), p.config(), p.podTemplate());
     }
 
-    /** With so many gibibytes more of storage. */
+    /** A copy of the pool with this number of additional gibibytes of storage. */
     static NodePool grown(NodePool p, int more) {
         int now = Integer.parseInt(p.storage().size().replace("Gi", ""));
         return new NodePool(

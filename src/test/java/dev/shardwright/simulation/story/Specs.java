@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Clusters as users ask for them: small, of every kind. */
+/** Random specs of small clusters with different topologies. */
 final class Specs {
     private static final List<String> VERSIONS = List.of("7.17.29", "8.19.4", "8.19.21");
     private static final List<NodeRole> MASTER = List.of(NodeRole.MASTER);

@@ -6,49 +6,49 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a user does, and the faults meanwhile.
+ * The changes that a user makes, and the faults that occur during them.
  *
- * @param first    the spec that is applied at the beginning
- * @param chapters what comes after, in order
+ * @param first    the initial spec
+ * @param chapters the later changes, in order
  */
 public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
     private static final int MOST_CHAPTERS = 4;
     private static final int MOST_NODES = 9;
     private static final int LONG_ONE_IN = 20;
-    /** Per cent of short stories that are about one to three nodes. */
+    /** The percentage of short stories with a cluster of one to three nodes. */
     private static final int SMALL = 85;
 
     /**
      * One change.
      *
-     * @param edit     what kind of change
-     * @param back     whether it is taken back
-     * @param spec     the spec from then on
-     * @param patient  whether the user waits for the change before to be finished
-     * @param pause    milliseconds after that
-     * @param faultRates  the faults from then on
+     * @param edit       the kind of change
+     * @param back       whether this chapter reverts the change
+     * @param spec       the new spec
+     * @param patient    whether the user first waits until the previous change has finished
+     * @param pause      the additional wait before this change, in milliseconds
+     * @param faultRates the fault rates from this change on
      */
     public record Chapter(
             Edit edit, boolean back, ElasticClusterSpec spec, boolean patient, int pause, FaultRates faultRates) {
-        /** In a word. */
+        /** A short description for the trace. */
         public String what() {
-            return back ? "take " + edit + " back" : edit.name();
+            return back ? "revert " + edit : edit.name();
         }
     }
 
-    /** What a seed tells when many are told: mostly a short story, as many of them find more than few long ones. */
+    /** The story of a seed. Most are short, because many short stories find more bugs than a few long ones. */
     public static Story of(long seed) {
         SeededRandom random = new SeededRandom(seed);
         return seed % LONG_ONE_IN == 0 ? any(random) : brief(random);
     }
 
-    /** A long one: up to four changes, one after the other or one into the other. It ends with a spec that can be. */
+    /** A long story: up to four changes, which may overlap. Its last spec is valid. */
     public static Story any(SeededRandom random) {
         ElasticClusterSpec first = Specs.any(random);
         return with(first, random.between(0, MOST_CHAPTERS), random);
     }
 
-    /** A short one: a single change, taken back if it is a mistake; the cluster is a small one in most. */
+    /** A short story: one change, which is reverted if it is a mistake. The cluster is usually small. */
     public static Story brief(SeededRandom random) {
         return with(random.percent(SMALL) ? Specs.small(random) : Specs.any(random), 1, random);
     }
@@ -77,7 +77,7 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
         return new Chapter(edit, back, spec, random.percent(50), random.between(100, 60_000), FaultRates.any(random));
     }
 
-    /** The same without one chapter; a mistake goes with the chapter that takes it back, and only so. */
+    /** A copy without one chapter. A mistake and the chapter that reverts it are only removed together. */
     public Story without(int chapter) {
         List<Chapter> left = new ArrayList<>(chapters);
         if (takesBack(chapter)) {
@@ -94,12 +94,12 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
         return chapter < chapters.size() && chapters.get(chapter).back();
     }
 
-    /** Whether nothing ever goes wrong. */
+    /** Whether no chapter has faults. */
     public boolean isCalm() {
         return chapters.stream().allMatch(c -> c.faultRates.equals(FaultRates.NONE));
     }
 
-    /** The same without faults. */
+    /** A copy without faults. */
     public Story calm() {
         return new Story(
                 first,

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads what the status waits for, and does what the message says when only a person can. */
+/** A user who reads what the plan waits for, and follows the message when manual action is needed. */
 public final class User {
-    /** Facts of shards may be this old (milliseconds): what users change meanwhile, no operator can know. */
-    public static final int NEWS = 6_000;
+    /** The maximum age of facts about shards, in milliseconds. The operator cannot know of more recent changes. */
+    public static final int MAX_SHARD_FACTS_AGE = 6_000;
 
     private User() {}
 
-    /** Looks at the plan of the last pass. */
+    /** Reads the plan of the last reconcile and acts on it. */
     public static void read(World world) {
-        List<NodePlan> nodes = world.guarantees().lastPass().stream()
-                .flatMap(pass -> pass.plan().nodes().stream())
+        List<NodePlan> nodes = world.guarantees().lastReconcile().stream()
+                .flatMap(result -> result.plan().nodes().stream())
                 .toList();
         Set<NodeRule> rules =
                 nodes.stream().flatMap(node -> node.blockedBy().stream()).collect(Collectors.toSet());
@@ -44,15 +44,15 @@ public final class User {
                         Set.of(NodeRule.LastMaster, NodeRule.ReplacementsNotJoined, NodeRule.NoRoomForShards)
                                 ::contains);
         if (noWay && rules.contains(NodeRule.MaxSurgeReached) && spec.update().maxSurge() == 0) {
-            world.trace().say("user", "allows a surge");
+            world.trace().log("user", "allows a surge");
             world.edit(new SpecEditor(spec).surge(1));
         }
     }
 
     private static void replicas(World world, Index index, int wanted) {
         if (!index.autoExpands()) {
-            world.trace().say("user", "gives ", index.name(), " ", wanted, " replicas");
-            world.disturb(NEWS);
+            world.trace().log("user", "gives ", index.name(), " ", wanted, " replicas");
+            world.disturb(MAX_SHARD_FACTS_AGE);
             index.wantReplicas(wanted);
             world.elasticsearch().touched();
         }

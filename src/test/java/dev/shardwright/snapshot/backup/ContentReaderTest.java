@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ContentReaderTest {
-    /** A cluster that does not answer at all would make every count of a backup wrong. */
+    /** If the whole cluster does not answer, skipping would make every count of the backup wrong. */
     @ParameterizedTest
     @EnumSource(FailureKind.class)
-    void onlyAnIndexIsSkippedAndNotTheCluster(FailureKind problem) {
+    void onlyFailuresOfASingleIndexAreSkipped(FailureKind problem) {
         Reply<String> failure = Reply.failure(problem, "no.");
         boolean isOfOneIndex = Set.of("FORBIDDEN", "TIMED_OUT", "SERVER_ERROR", "UNEXPECTED", "MALFORMED")
                 .contains(problem.name());
@@ -22,7 +22,7 @@ class ContentReaderTest {
     }
 
     @Test
-    void answersStay() {
+    void successfulRepliesAreUnchanged() {
         assertThat(ContentReader.skipping(Reply.answer("3"), why -> why)).isEqualTo(Reply.answer("3"));
     }
 }

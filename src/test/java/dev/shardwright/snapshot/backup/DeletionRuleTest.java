@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DeletionRuleTest {
-    /** By hand: a user made it. Scheduled: this version of the operator did; earlier: an earlier version did. */
+    /**
+     * Who created the Snapshot: a user ("by hand"), this operator version ("scheduled") or an older one ("earlier").
+     */
     @ParameterizedTest(name = "{0}, deletionPolicy {1}, {2}: {3}")
     @CsvSource(nullValues = "none", textBlock = """
             by hand,    none,   waits,    Keep
@@ -34,7 +36,8 @@ class DeletionRuleTest {
             label only, Delete, finished, Keep
             label gone, Delete, finished, Keep
             """)
-    void deletionKeepsWhatNobodyAskedToDelete(String origin, String policy, String state, DeletionRule expected) {
+    void snapshotIsKeptUnlessItsDeletionWasRequested(
+            String origin, String policy, String state, DeletionRule expected) {
         Snapshot snapshot = new Snapshot();
         ObjectMetaBuilder metadata = new ObjectMetaBuilder().withName("nightly-20261122-020000");
         if (!origin.equals("by hand") && !origin.equals("label gone")) {

@@ -18,11 +18,11 @@ class SnapshotSimulationTest {
     private static final long FIRST = Long.getLong("snapshot.first", 1);
 
     @Test
-    void whateverHappensOneSnapshotIsTakenAndToldTruly() {
+    void atMostOneSnapshotIsTakenAndReportedCorrectly() {
         Set<String> ends = new TreeSet<>();
         for (long seed = FIRST; seed < FIRST + STORIES; seed++) {
             try {
-                ends.add(new SnapshotStory(seed).tell());
+                ends.add(new SnapshotStory(seed).simulate());
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("story " + seed + ": " + e.getMessage(), e);
             }

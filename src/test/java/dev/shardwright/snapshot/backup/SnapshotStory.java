@@ -32,25 +32,25 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * One Snapshot and its SnapshotRepository in virtual time: ten minutes with faults, kills and other clients, then a quiet
- * hour. The operator runs their real workflows.
+ * One Snapshot and its SnapshotRepository in virtual time: ten minutes with faults, operator kills and other clients,
+ * then an hour without faults. The operator runs the real workflows.
  */
 final class SnapshotStory extends SnapshotWorld {
     private static final Duration TROUBLE = Duration.ofMinutes(10);
     private static final Duration QUIET = Duration.ofMinutes(70);
     private static final Duration END = Duration.ofMinutes(95);
     /** A verification is repeated after ten minutes, and each attempt can take some time. */
-    private static final Duration VERIFICATION_LASTS = Duration.ofMinutes(13);
+    private static final Duration VERIFICATION_VALIDITY = Duration.ofMinutes(13);
 
-    /** A time when all nodes verified a registration. */
+    /** One verification of a registration, and the number of nodes that passed it. */
     private record Verification(Instant at, int nodes, Map<String, String> settings) {}
 
     private static final SnapshotRepository REPOSITORY = repository(false, "Unknown");
 
-    /** Other clients use it, too. */
+    /** A cluster that other clients use, too. */
     private static final class SharedCluster extends FakeElasticsearch {
         private final List<Verification> verifications = new ArrayList<>();
-        /** Until then, a snapshot of another client is running. */
+        /** A snapshot of another client runs until this time. */
         private Instant busy = clock.instant();
         /** Whether its list of snapshots is empty for a moment. */
         private BooleanSupplier isListEmpty = () -> false;
@@ -68,7 +68,7 @@ final class SnapshotStory extends SnapshotWorld {
                     .toList();
             Map<String, String> settings = repositories.get(name).settings();
             verifications.add(new Verification(clock.instant(), able.size(), settings));
-            return granted(able);
+            return accepted(able);
         }
 
         @Override
@@ -80,23 +80,23 @@ final class SnapshotStory extends SnapshotWorld {
 
         @Override
         public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
-            return isListEmpty.getAsBoolean() ? granted(Optional.empty()) : super.snapshot(repository, name);
+            return isListEmpty.getAsBoolean() ? accepted(Optional.empty()) : super.snapshot(repository, name);
         }
     }
 
-    private final Random chance = operator.chance;
+    private final Random random = operator.random;
     private final SharedCluster shared;
-    private final SimulatedRepository uses;
-    private final boolean isSpecChanged = chance.nextInt(3) == 0;
+    private final SimulatedRepository simulatedRepository;
+    private final boolean isSpecChanged = random.nextInt(3) == 0;
     private Optional<FakeSnapshot> foreign = Optional.empty();
     private Instant emptyList = NOON;
-    private boolean isRepositoryThere = true;
+    private boolean repositoryExists = true;
     private boolean isCalm;
-    /** Whether only a user can make the snapshot possible. */
-    private boolean isHindered;
+    /** Whether the snapshot cannot start until a user fixes the repository. */
+    private boolean needsUserAction;
 
-    private boolean isPassing;
-    private int passes;
+    private boolean isReconciling;
+    private int reconciles;
     private int newIndices;
 
     SnapshotStory(long seed) {
@@ -106,7 +106,7 @@ final class SnapshotStory extends SnapshotWorld {
     private SnapshotStory(SharedCluster cluster, long seed) {
         super(cluster, seed, specs(seed));
         shared = cluster;
-        uses = new SimulatedRepository(operator, cluster, REPOSITORY) {
+        simulatedRepository = new SimulatedRepository(operator, cluster, REPOSITORY) {
             @Override
             protected void afterWrite(SnapshotRepository before) {
                 checkRepository();
@@ -122,75 +122,75 @@ final class SnapshotStory extends SnapshotWorld {
 
     private void build() {
         storesJson = false;
-        uses.storesJson = false;
-        for (int i = 1 + chance.nextInt(30); i > 0; i--) {
+        simulatedRepository.storesJson = false;
+        for (int i = 1 + random.nextInt(30); i > 0; i--) {
             addIndex("logs-" + i);
         }
-        if (chance.nextInt(5) == 0) {
+        if (random.nextInt(5) == 0) {
             addIndex("logs-closed").open = false;
         }
-        if (chance.nextInt(5) == 0) {
+        if (random.nextInt(5) == 0) {
             addIndex(".alerts").hidden = true;
         }
-        if (chance.nextInt(5) == 0) {
+        if (random.nextInt(5) == 0) {
             addIndex("logs-blocked").settings.put("index.blocks.read", "true");
         }
-        if (chance.nextInt(30) == 0) {
+        if (random.nextInt(30) == 0) {
             addIndex("logs-restricted").problem = Optional.of(FailureKind.FORBIDDEN);
         }
-        if (chance.nextInt(5) == 0) {
+        if (random.nextInt(5) == 0) {
             addIndex(".security-7").system = true;
         }
-        cluster.snapshotsTake = Duration.ofMillis(1 + chance.nextInt(90_000));
-        cluster.outcome = chance.nextInt(10) < 7
+        cluster.snapshotDuration = Duration.ofMillis(1 + random.nextInt(90_000));
+        cluster.outcome = random.nextInt(10) < 7
                 ? SnapshotInfo.State.SUCCESS
-                : chance.nextBoolean() ? SnapshotInfo.State.PARTIAL : SnapshotInfo.State.FAILED;
-        shared.busy = NOON.plusSeconds(chance.nextInt(5) == 0 ? chance.nextInt(900) : 0);
+                : random.nextBoolean() ? SnapshotInfo.State.PARTIAL : SnapshotInfo.State.FAILED;
+        shared.busy = NOON.plusSeconds(random.nextInt(5) == 0 ? random.nextInt(900) : 0);
         shared.isListEmpty = this::isListEmpty;
-        shared.isNodeBroken = () -> !isCalm && chance.nextInt(5) == 0;
-        if (chance.nextInt(20) == 0) {
+        shared.isNodeBroken = () -> !isCalm && random.nextInt(5) == 0;
+        if (random.nextInt(20) == 0) {
             foreign = Optional.of(new FakeSnapshot(NAME, Map.of(), NOON, NOON));
             cluster.snapshots.put(NAME, foreign.get());
         }
-        operator.faults = chance.nextInt(26) / 100.0;
-        operator.slowest = 100;
+        operator.faults = random.nextInt(26) / 100.0;
+        operator.maxLatencyMillis = 100;
         operator.isLate = true;
-        operator.downtime = () -> Duration.ofMillis(chance.nextInt(30_000));
+        operator.downtime = () -> Duration.ofMillis(random.nextInt(30_000));
         operator.whenStarted = () -> {
-            uses.restartOperator();
-            passRepository();
+            simulatedRepository.restartOperator();
+            reconcileRepository();
         };
     }
 
     private FakeIndex addIndex(String name) {
-        FakeIndex index = cluster.add(new FakeIndex(name, cluster.newId(), 1 + chance.nextInt(3), Map.of()));
-        for (int i = chance.nextInt(20); i > 0; i--) {
+        FakeIndex index = cluster.add(new FakeIndex(name, cluster.newId(), 1 + random.nextInt(3), Map.of()));
+        for (int i = random.nextInt(20); i > 0; i--) {
             index.write("d" + i, "x");
         }
         return index;
     }
 
     private boolean isListEmpty() {
-        boolean is = !isCalm && chance.nextInt(50) == 0 && instant().isAfter(emptyList.plusSeconds(90));
+        boolean is = !isCalm && random.nextInt(50) == 0 && instant().isAfter(emptyList.plusSeconds(90));
         emptyList = is ? instant() : emptyList;
         return is;
     }
 
-    /** Returns how it ended. Fails if something is not as it must be. */
-    String tell() {
-        for (int i = chance.nextInt(16); i > 0; i--) {
-            clock.after(chance.nextInt((int) TROUBLE.toMillis()), this::accident);
+    /** Runs the story and returns the reason of the condition Succeeded. Fails if a guarantee is violated. */
+    String simulate() {
+        for (int i = random.nextInt(16); i > 0; i--) {
+            clock.after(random.nextInt((int) TROUBLE.toMillis()), this::disturb);
         }
-        clock.after(TROUBLE, this::calm);
+        clock.after(TROUBLE, this::endFaults);
         write();
-        passRepository();
+        reconcileRepository();
         runUntil(QUIET);
-        judge();
-        int writes = written.size() + uses.written.size();
+        checkEndState();
+        int writes = written.size() + simulatedRepository.written.size();
         runUntil(END);
         // The verification of the repository is repeated every ten minutes. Nothing else is written.
-        assertThat(written.size() + uses.written.size() - writes)
-                .as("writes while nothing happens: %s %s", status(), uses.resource.getStatus())
+        assertThat(written.size() + simulatedRepository.written.size() - writes)
+                .as("writes while nothing happens: %s %s", status(), simulatedRepository.resource.getStatus())
                 .isLessThanOrEqualTo(3);
         assertThat(operator.requests).as("no hot loop").isLessThan(3_000);
         return succeeded().getReason();
@@ -210,61 +210,62 @@ final class SnapshotStory extends SnapshotWorld {
     /** The application writes until the snapshot has ended. */
     private void write() {
         List<FakeIndex> all = List.copyOf(cluster.indices.values());
-        for (int i = chance.nextInt(4); i > 0; i--) {
-            FakeIndex index = all.get(chance.nextInt(all.size()));
-            String id = "d" + chance.nextInt(40);
-            if (chance.nextInt(4) == 0) {
+        for (int i = random.nextInt(4); i > 0; i--) {
+            FakeIndex index = all.get(random.nextInt(all.size()));
+            String id = "d" + random.nextInt(40);
+            if (random.nextInt(4) == 0) {
                 index.delete(id);
             } else {
                 index.write(id, "x");
             }
         }
         if (!isFinished(status())) {
-            clock.after(chance.nextInt(2_000), this::write);
+            clock.after(random.nextInt(2_000), this::write);
         }
     }
 
-    /** Runs the workflow of the repository until it waits, while that of the Snapshot waits or sends a request. */
-    private void passRepository() {
-        int pass = ++passes;
-        if (isPassing || !operator.isAlive()) {
+    /** Reconciles the repository once. This runs while the Snapshot workflow waits or sends a request. */
+    private void reconcileRepository() {
+        int number = ++reconciles;
+        if (isReconciling || !operator.isAlive()) {
             return;
         }
-        isPassing = true;
-        uses.pass();
-        isPassing = false;
-        if (isCalm && uses.resource.getStatus().verifiedNodes() != null && isReady()) {
-            assertThat(uses.resource.getStatus().verifiedNodes()).isGreaterThanOrEqualTo(cluster.nodes.size());
+        isReconciling = true;
+        simulatedRepository.reconcile();
+        isReconciling = false;
+        if (isCalm && simulatedRepository.resource.getStatus().verifiedNodes() != null && isReady()) {
+            assertThat(simulatedRepository.resource.getStatus().verifiedNodes())
+                    .isGreaterThanOrEqualTo(cluster.nodes.size());
         }
-        boolean isOutdated = pass != passes; // something has changed meanwhile
-        clock.after(isOutdated ? 0 : uses.pause.toMillis(), () -> {
-            if (isOutdated || pass == passes) {
-                passRepository();
+        boolean isOutdated = number != reconciles; // something has changed meanwhile
+        clock.after(isOutdated ? 0 : simulatedRepository.pause.toMillis(), () -> {
+            if (isOutdated || number == reconciles) {
+                reconcileRepository();
             }
         });
     }
 
     // ---- other clients
 
-    private void accident() {
-        switch (chance.nextInt(12)) {
+    private void disturb() {
+        switch (random.nextInt(12)) {
             case 0, 1, 2 -> operator.kill();
-            case 3 -> cluster.nodes.add("es-" + chance.nextInt(6));
+            case 3 -> cluster.nodes.add("es-" + random.nextInt(6));
             case 4 -> {
                 if (cluster.nodes.size() > 1) {
                     cluster.nodes.remove(cluster.nodes.iterator().next());
                 }
             }
             case 5 ->
-                uses.credentials = Optional.of(new SecretBuilder()
-                        .addToData("keys", "k" + chance.nextInt(9))
+                simulatedRepository.credentials = Optional.of(new SecretBuilder()
+                        .addToData("keys", "k" + random.nextInt(9))
                         .build());
             case 6 ->
                 cluster.repositories.replaceAll(
                         (name, own) -> new RepositoryInfo("fs", Optional.empty(), Map.of("location", "/else")));
             case 7 -> change(copy()); // a label
             case 8 -> {
-                cluster.indices.remove("logs-" + (1 + chance.nextInt(10)));
+                cluster.indices.remove("logs-" + (1 + random.nextInt(10)));
                 addIndex("logs-" + (100 + ++newIndices));
             }
             case 9 -> changing = changing.isPresent() ? Optional.empty() : Optional.of("nodes are restarted: es-1");
@@ -276,55 +277,56 @@ final class SnapshotStory extends SnapshotWorld {
             default -> changeSpec();
         }
         wake();
-        passRepository();
+        reconcileRepository();
     }
 
     private void changeSpec() {
         if (isSpecChanged) {
-            isRepositoryThere = chance.nextInt(3) > 0;
-            SnapshotRepository next = uses.copy();
+            repositoryExists = random.nextInt(3) > 0;
+            SnapshotRepository next = simulatedRepository.copy();
             next.setSpec(Serialization.unmarshal(
                     """
                     clusterRef: {name: es}
                     fs: {location: /s}
                     readOnly: %s
                     settings: {chunk_size: %smb}
-                    """.formatted(chance.nextInt(3) == 0, 1 + chance.nextInt(9)), SnapshotRepositorySpec.class));
+                    """.formatted(random.nextInt(3) == 0, 1 + random.nextInt(9)), SnapshotRepositorySpec.class));
             next.getMetadata().setGeneration(next.getMetadata().getGeneration() + 1);
-            uses.change(next);
+            simulatedRepository.change(next);
         }
     }
 
-    private void calm() {
+    private void endFaults() {
         operator.faults = 0;
         cluster.repositories.values().removeIf(r -> "/else".equals(r.settings().get("location")));
         changing = Optional.empty();
         isCalm = true;
-        isHindered = !isRepositoryThere || uses.resource.getSpec().readOnly();
+        needsUserAction =
+                !repositoryExists || simulatedRepository.resource.getSpec().readOnly();
         wake();
-        passRepository();
+        reconcileRepository();
     }
 
     @Override
     public Optional<SnapshotRepository> repository(Snapshot snapshot) {
-        return isRepositoryThere ? Optional.of(uses.resource) : Optional.empty();
+        return repositoryExists ? Optional.of(simulatedRepository.resource) : Optional.empty();
     }
 
-    // ---- what must hold
+    // ---- guarantees
 
     private boolean isReady() {
-        return uses.ready().getStatus().equals("True");
+        return simulatedRepository.ready().getStatus().equals("True");
     }
 
     private void checkRepository() {
         if (isReady()) {
-            int nodes = uses.resource.getStatus().verifiedNodes();
+            int nodes = simulatedRepository.resource.getStatus().verifiedNodes();
             assertThat(nodes).as("all nodes have verified it").isGreaterThanOrEqualTo(cluster.nodes.size());
             assertThat(shared.verifications)
                     .as("a verification of the wanted registration that is still valid")
-                    .anyMatch(v -> v.at().plus(VERIFICATION_LASTS).isAfter(instant())
+                    .anyMatch(v -> v.at().plus(VERIFICATION_VALIDITY).isAfter(instant())
                             && v.nodes() >= nodes
-                            && v.settings().equals(uses.wanted()));
+                            && v.settings().equals(simulatedRepository.wanted()));
         }
     }
 
@@ -335,7 +337,7 @@ final class SnapshotStory extends SnapshotWorld {
     @Override
     protected void afterWrite(Snapshot before) {
         assertThat(isFinished(before.getStatus()))
-                .as("a finished one was written again")
+                .as("the status of a finished Snapshot was written again")
                 .isFalse();
         if (succeeded().getStatus().equals("True")) {
             FakeSnapshot taken = cluster.snapshots.get(status().snapshot());
@@ -360,14 +362,14 @@ final class SnapshotStory extends SnapshotWorld {
         }
     }
 
-    private void judge() {
+    private void checkEndState() {
         assertThat(cluster.changes)
                 .filteredOn(change -> !change.startsWith("registers"))
                 .as("at most one snapshot was taken, and none was deleted")
                 .hasSizeLessThanOrEqualTo(1)
                 .allMatch(change -> change.equals("takes snapshot " + NAME));
         foreign.ifPresent(snapshot -> assertThat(cluster.snapshots).containsEntry(NAME, snapshot));
-        assertThat(isFinished(status()) || (isHindered && status().waitingFor() != null))
+        assertThat(isFinished(status()) || (needsUserAction && status().waitingFor() != null))
                 .as("it has ended, or waits for a user: %s", status())
                 .isTrue();
     }

@@ -15,7 +15,7 @@ import dev.shardwright.elasticsearch.SnapshotProgress;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
-import dev.shardwright.fakes.SimulatedOperator.Fate;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
@@ -43,7 +43,7 @@ class SnapshotWorkflowTest {
     /** Its cluster has the open index a with 10 documents, and the closed index c. */
     private static class World extends SnapshotWorld {
         final List<NewSnapshot> starts = new ArrayList<>();
-        /** The answers to the next starts; then they are accepted. */
+        /** The errors for the next start requests. Later requests are accepted. */
         final Deque<ErrorResponse> refusals = new ArrayDeque<>();
 
         World(String... spec) {
@@ -69,7 +69,7 @@ class SnapshotWorkflowTest {
             return index;
         }
 
-        /** Runs it for this time. */
+        /** Runs the workflow for this time. */
         final void runFor(int seconds) {
             stopAfter(seconds);
             run();
@@ -105,7 +105,7 @@ class SnapshotWorkflowTest {
         assertThat(world.status().finishedAt()).isNotNull();
         int writes = world.written.size();
         assertThat(world.run()).isTrue();
-        assertThat(world.written).as("a finished one changes no more").hasSize(writes);
+        assertThat(world.written).as("a finished Snapshot does not change").hasSize(writes);
     }
 
     private void assertWaits(String reason) {
@@ -116,7 +116,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aSnapshotIsPreparedStartedFollowedAndCounted() {
+    void aSnapshotIsPreparedStartedPolledAndCounted() {
         world.runFor(20);
         assertThat(world.written.stream().map(s -> s.conditions().getFirst().getReason()))
                 .containsExactly("Preparing", "Preparing", "Starting", "Running");
@@ -152,7 +152,7 @@ class SnapshotWorkflowTest {
                 "500 | illegal_state_exception                 | Connection pool shut down     | NotAccepted",
                 "404 | index_not_found_exception               | no such index [a]             | IndexDeleted",
             })
-    void aStartThatMayBeTakenLaterIsWaitedFor(int status, String type, String text, String reason) {
+    void aTemporarilyRefusedStartIsRetried(int status, String type, String text, String reason) {
         world.refusals.add(new ErrorResponse(status, type, text, List.of(), List.of()));
         world.runFor(5);
         assertWaits(reason);
@@ -169,14 +169,14 @@ class SnapshotWorkflowTest {
                 "500 | illegal_argument_exception      | for good                      | Refused",
                 "500 | snapshot_exception              | Indices don't have primary shards [a] | ShardsMissing",
             })
-    void aStartThatCannotBeTakenEndsIt(int status, String type, String text, String reason) {
+    void aPermanentlyRefusedStartFailsTheSnapshot(int status, String type, String text, String reason) {
         world.refusals.add(new ErrorResponse(status, type, text, List.of(), List.of()));
         assertEnded(world, "False", reason);
     }
 
     /** U2: the operator may not refresh system indices, and Elasticsearch refuses them by name. */
     @Test
-    void aPatternWithADotLeavesSystemIndicesToTheirFeatures() {
+    void aPatternWithADotDoesNotSelectSystemIndices() {
         World everything = new World("indices: ['*', '.*']");
         everything.cluster.indices.remove("c");
         everything.addIndex(".alerts");
@@ -190,7 +190,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aSystemIndexThatIsNamedEndsIt() {
+    void aListedSystemIndexFailsTheSnapshot() {
         World named = new World("indices: [a, .tasks]");
         named.addIndex(".tasks").system = true;
         assertEnded(named, "False", "SystemIndex");
@@ -199,17 +199,19 @@ class SnapshotWorkflowTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FORBIDDEN", "TIMED_OUT", "SERVER_ERROR", "UNEXPECTED", "MALFORMED"})
-    void anIndexThatCannotBeCountedStopsNoBackup(FailureKind problem) {
+    void anIndexThatCannotBeCountedDoesNotStopTheBackup(FailureKind problem) {
         world.addIndex("broken").problem = Optional.of(problem);
         assertEnded(world, "True", "Completed");
         assertThat(world.succeeded().getMessage()).contains("broken (no answer for it)");
         assertThat(world.counts().indices().get("a").isCounted()).isTrue();
-        assertThat(world.taken().end).as("it was tried for a while").isAfter(SnapshotWorld.NOON.plusSeconds(180));
+        assertThat(world.taken().end)
+                .as("the count was retried for some time")
+                .isAfter(SnapshotWorld.NOON.plusSeconds(180));
     }
 
-    /** A search in an index without all of its shards fails until they are back. */
+    /** A search in an index with missing shards fails until the shards are available again. */
     @Test
-    void ofAnIndexThatIsNotCountedNoDocumentsAreRead() {
+    void noDocumentsAreReadFromAnUncountedIndex() {
         World red = new World("samples: 3");
         red.addIndex("red").shards.set(0, FakeIndex.Shard.LOST);
         assertEnded(red, "True", "Completed");
@@ -217,7 +219,7 @@ class SnapshotWorkflowTest {
 
     /** The list of indices is read again after ten minutes. */
     @Test
-    void documentsThatCannotBeReadAreNotReadAgainForEver() {
+    void failedDocumentReadsAreNotRetriedForever() {
         World hanging = new World("samples: 3");
         IntStream.range(0, 25).forEach(i -> hanging.addIndex("i" + i));
         hanging.operator.problems = List.of(FailureKind.TIMED_OUT);
@@ -228,7 +230,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void whatARestoreNeedsToKnowIsRecorded() {
+    void pluginsAliasesAndPoliciesAreRecordedForARestore() {
         assertEnded(world, "True", "Completed");
         assertThat(world.counts().plugins()).containsExactly("analysis-icu");
         IndexOrigin origin = world.counts().indices().get("a").origin();
@@ -237,19 +239,19 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void whatIsListedAndNotThereEndsIt() {
+    void aListedIndexThatDoesNotExistFailsTheSnapshot() {
         World gone = new World("indices: [a, gone]");
         assertEnded(gone, "False", "IndexMissing");
         assertThat(gone.starts).isEmpty();
     }
 
     @Test
-    void aListThatStandsForNothingEndsIt() {
+    void aListThatMatchesNoIndexFailsTheSnapshot() {
         assertEnded(new World("indices: [nothing-*]"), "False", "NothingToTake");
     }
 
     @Test
-    void moreThanCanBeWrittenDownIsNotBegun() {
+    void aSnapshotWithTooManyIndicesToRecordIsNotStarted() {
         SeededRandom random = new SeededRandom(5);
         World large = new World();
         for (int i = 0; i < 40_000; i++) {
@@ -260,14 +262,14 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void anEmptyClusterIsTakenAsItIs() {
+    void aSnapshotOfAnEmptyClusterSucceeds() {
         world.cluster.indices.clear();
         assertEnded(world, "True", "Completed");
     }
 
-    /** Counting may take an hour. An index that was created meanwhile is not left out. */
+    /** Counting can take an hour. An index that was created meanwhile is included. */
     @Test
-    void anOldListIsMadeAnewBeforeTheStart() {
+    void anOutdatedIndexListIsReadAgainBeforeTheStart() {
         World slow = new World();
         slow.operator.before("count", () -> addAfterTenMinutes(slow));
         assertEnded(slow, "True", "Completed");
@@ -282,9 +284,9 @@ class SnapshotWorkflowTest {
         }
     }
 
-    /** A cluster that does not answer may be waited for all night. */
+    /** The operator can wait for hours for a cluster that does not answer. */
     @Test
-    void aListThatIsOldAfterTheSamplesIsMadeAnewToo() {
+    void anIndexListThatIsOutdatedAfterSamplingIsReadAgain() {
         World slow = new World("samples: 1");
         slow.operator.before("sample", () -> addAfterTenMinutes(slow));
         assertEnded(slow, "True", "Completed");
@@ -300,7 +302,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aSnapshotOfSomebodyElseIsLeftAlone() {
+    void aSnapshotOfAnotherClientIsNotChanged() {
         world.cluster.snapshots.put(
                 SnapshotWorld.NAME,
                 new FakeSnapshot(SnapshotWorld.NAME, Map.of(), SnapshotWorld.NOON, SnapshotWorld.NOON.plusSeconds(9)));
@@ -308,11 +310,11 @@ class SnapshotWorkflowTest {
         assertThat(world.starts).isEmpty();
     }
 
-    /** They would be counted again at each attempt. */
+    /** Otherwise, the documents would be counted again at each attempt. */
     @Test
     void documentsAreCountedOnlyIfTheConfigMapCanBeWritten() {
         world.operator.before("count", () -> {
-            throw new AssertionError("nothing is to be counted");
+            throw new AssertionError("no count request is expected");
         });
         world.kubernetes.objects.put(
                 "nightly-counts",
@@ -326,7 +328,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aConfigMapOfSomebodyElseIsLeftAlone() {
+    void aConfigMapOfAnotherOwnerIsNotChanged() {
         HasMetadata foreign = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName("nightly-counts")
@@ -343,23 +345,23 @@ class SnapshotWorkflowTest {
 
     @ParameterizedTest
     @CsvSource({"FAILED, disk, Failed", "FAILED, aborted by deletion, Cancelled", "INCOMPATIBLE, '', Failed"})
-    void whatIsNotWholeIsNoSuccess(SnapshotInfo.State state, String text, String reason) {
+    void aFailedOrIncompatibleSnapshotDoesNotSucceed(SnapshotInfo.State state, String text, String reason) {
         world.runFor(5);
         world.taken().outcome = state;
         world.taken().reason = text;
         assertEnded(world, "False", reason);
     }
 
-    /** The indices that are whole can be restored, and compared. */
+    /** The complete indices can be restored and compared. */
     @Test
-    void whatIsInAPartialSnapshotIsCounted() {
+    void indicesOfAPartialSnapshotAreCounted() {
         world.cluster.outcome = SnapshotInfo.State.PARTIAL;
         assertEnded(world, "False", "Partial");
         assertThat(world.counts().indices().get("a").isCounted()).isTrue();
     }
 
     @Test
-    void oneEmptyAnswerDoesNotEndIt() {
+    void oneEmptyAnswerDoesNotFailTheSnapshot() {
         world.runFor(5);
         FakeSnapshot taken = world.cluster.snapshots.remove(SnapshotWorld.NAME);
         world.runFor(5);
@@ -373,7 +375,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aLostRecordBeforeTheStartIsMadeAgain() {
+    void aCountsConfigMapLostBeforeTheStartIsCreatedAgain() {
         world.refusals.add(new ErrorResponse(503, "concurrent_snapshot_execution_exception", "", List.of(), List.of()));
         world.runFor(5);
         world.kubernetes.objects.clear();
@@ -385,7 +387,7 @@ class SnapshotWorkflowTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRecordThatIsNotThatOfTheSnapshotCountsNothing(boolean gone) {
+    void aMissingOrMismatchedCountsConfigMapLeavesIndicesUncounted(boolean gone) {
         world.runFor(5);
         Counts counts = world.counts();
         world.kubernetes.objects.clear();
@@ -404,12 +406,13 @@ class SnapshotWorkflowTest {
         assertThat(world.counts().indices().get("a").isCounted()).isFalse();
     }
 
-    private void hinder(String what) {
+    private void blockStart(String what) {
         switch (what) {
             case "gone" -> world.repository = Optional.empty();
             case "read-only" -> world.repository = Optional.of(SnapshotWorld.repository(true, "True"));
             case "not ready" -> world.repository = Optional.of(SnapshotWorld.repository(false, "Unknown"));
-            case "site" -> world.site = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "no Secret");
+            case "site" ->
+                world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "no Secret");
             default -> world.changing = Optional.of("es-1 is restarted");
         }
     }
@@ -422,43 +425,43 @@ class SnapshotWorkflowTest {
         "site, SecretMissing",
         "changing, ClusterChanging",
     })
-    void nothingBeginsBeforeItMay(String what, String reason) {
-        hinder(what);
+    void theSnapshotWaitsForItsPreconditions(String what, String reason) {
+        blockStart(what);
         world.runFor(25);
         assertWaits(reason);
-        assertThat(world.written).as("said once").hasSize(1);
+        assertThat(world.written).as("the status is written once").hasSize(1);
         assertThat(world.starts).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"read-only", "not ready", "changing"})
-    void whatHasBegunIsFollowedAllTheSame(String what) {
+    void aStartedSnapshotCompletesAlthoughAPreconditionIsLost(String what) {
         world.runFor(5);
-        hinder(what);
+        blockStart(what);
         assertEnded(world, "True", "Completed");
     }
 
     @ParameterizedTest
     @CsvSource({"read-only, RepositoryReadOnly", "not ready, RepositoryNotReady"})
-    void whatMayHaveBegunIsLookedForAndNotStarted(String what, String reason) {
+    void aRefusedStartIsNotRetriedWhileTheRepositoryIsUnusable(String what, String reason) {
         world.refusals.add(new ErrorResponse(503, "concurrent_snapshot_execution_exception", "", List.of(), List.of()));
         world.runFor(5);
-        hinder(what);
+        blockStart(what);
         world.runFor(15);
         assertWaits(reason);
         assertThat(world.starts).isEmpty();
     }
 
     @Test
-    void aClusterThatChangesForEverIsNotWaitedForForEver() {
-        hinder("changing");
+    void theWaitForAChangingClusterHasATimeLimit() {
+        blockStart("changing");
         assertEnded(world, "True", "Completed");
         assertThat(world.taken().end)
                 .isBetween(SnapshotWorld.NOON.plusSeconds(900), SnapshotWorld.NOON.plusSeconds(960));
     }
 
     @Test
-    void progressNeverGoesBackAndIsNotWholeBeforeTheEnd() {
+    void progressNeverDecreasesAndStaysBelow100UntilTheEnd() {
         world.runFor(5);
         assertThat(percent(progress(4, 3, 100, 100)))
                 .as("one of four shards has begun")
@@ -489,23 +492,23 @@ class SnapshotWorkflowTest {
 
     // ---- the operator is killed at each request, before and after it
 
-    private static final class Killing extends World {
+    private static final class WorldWithKill extends World {
         private int left;
 
-        Killing(int left, Fate fate) {
+        WorldWithKill(int left, RequestOutcome outcome) {
             this.left = left;
-            operator.fates = receiver -> this.left-- == 0 ? fate : Fate.Answered;
+            operator.outcomes = receiver -> this.left-- == 0 ? outcome : RequestOutcome.Answered;
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"KilledBefore", "KilledAfter"})
-    void afterAKillAnywhereThereIsOneSnapshot(Fate fate) {
-        Killing calm = new Killing(-1, fate);
-        calm.run();
-        assertThat(calm.left).isLessThan(-60);
-        for (int i = 0; i < -1 - calm.left; i++) {
-            Killing killed = new Killing(i, fate);
+    void afterAKillAnywhereThereIsOneSnapshot(RequestOutcome outcome) {
+        WorldWithKill undisturbed = new WorldWithKill(-1, outcome);
+        undisturbed.run();
+        assertThat(undisturbed.left).isLessThan(-60);
+        for (int i = 0; i < -1 - undisturbed.left; i++) {
+            WorldWithKill killed = new WorldWithKill(i, outcome);
             assertThat(killed.run()).isFalse();
             assertEnded(killed, "True", "Completed");
             assertThat(killed.starts).as("request %s", i).hasSize(1);
@@ -516,7 +519,7 @@ class SnapshotWorkflowTest {
     // ---- deletion
 
     @Test
-    void aRunningOneIsCancelledWhenItIsDeleted() {
+    void deletionCancelsARunningSnapshot() {
         world.runFor(5);
         assertThat(world.delete()).isTrue();
         assertThat(world.cluster.snapshots).isEmpty();
@@ -524,7 +527,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aCompleteOneStays() {
+    void deletionKeepsACompleteSnapshot() {
         world.runFor(5);
         world.taken().end = world.instant();
         assertThat(world.delete()).isTrue();
@@ -532,7 +535,7 @@ class SnapshotWorkflowTest {
     }
 
     @Test
-    void aClusterThatIsSilentIsNotWaitedForForEver() {
+    void deletionWaitsOnlyALimitedTimeForAnUnreachableCluster() {
         world.runFor(5);
         Instant begin = world.instant();
         world.operator.lose("snapshot");
@@ -541,7 +544,7 @@ class SnapshotWorkflowTest {
         assertThat(world.events)
                 .containsExactly(
                         "LeftBehind snapshot " + SnapshotWorld.NAME + " may still be in repository repo: no answer");
-        world.site = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "no Secret");
+        world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "no Secret");
         assertThat(world.delete()).isTrue();
         assertThat(world.instant())
                 .as("a cluster that is gone is not waited for")

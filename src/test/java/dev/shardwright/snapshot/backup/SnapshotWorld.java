@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A Snapshot, and a cluster with the open index a and the closed index c, in virtual time. */
+/** A Snapshot and its cluster, in virtual time. */
 class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implements SnapshotReferences {
     static final ClusterResolver.Lookup FOUND = SimulatedRepository.FOUND;
     static final Instant NOON = VirtualClock.START;
@@ -34,7 +34,7 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     final FakeConfigMaps kubernetes = new FakeConfigMaps(operator);
     final List<String> events = new ArrayList<>();
     Optional<SnapshotRepository> repository = Optional.of(repository(false, "True"));
-    ClusterResolver.Lookup site = FOUND;
+    ClusterResolver.Lookup clusterLookup = FOUND;
     Optional<String> changing = Optional.empty();
 
     /** @param spec lines of YAML */
@@ -74,7 +74,7 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     }
 
     private TargetClusters clusters() {
-        DataApi connection = operator.reach(cluster);
+        DataApi connection = operator.clientFor(cluster);
         return new TargetClusters(where -> connection);
     }
 
@@ -97,7 +97,7 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
 
     @Override
     public ClusterResolver.Lookup cluster(Snapshot snapshot) {
-        return site;
+        return clusterLookup;
     }
 
     @Override

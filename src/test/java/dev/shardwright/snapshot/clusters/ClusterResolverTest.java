@@ -53,7 +53,7 @@ class ClusterResolverTest {
     }
 
     @Test
-    void aClusterOutsideIsAskedByItsUrlAndPublicTrust() {
+    void anExternalClusterUsesItsUrlAndPublicAuthorities() {
         Target target = found(ClusterResolver.find(external(null, null), Map.of()));
         assertThat(target.prefix()).isEqualTo("/logs");
         assertThat(target.authentication()).isEqualTo(new Authentication.None());
@@ -81,7 +81,7 @@ class ClusterResolverTest {
                 "c    | password=x   | needs the keys username and password, or the key apiKey",
                 "c    | username=me  | needs the keys username and password, or the key apiKey",
             })
-    void whatIsMissingIsSaidWithTheWayOut(String name, String entry, String message) {
+    void aMissingSecretOrKeyIsReportedWithTheFix(String name, String entry, String message) {
         assertThat(ClusterResolver.find(external("c", null), secret(name, ADDRESS, entry)))
                 .isInstanceOfSatisfying(Lookup.Missing.class, missing -> {
                     assertThat(missing.reason()).isEqualTo(SnapshotReason.SecretMissing);
@@ -90,7 +90,7 @@ class ClusterResolverTest {
     }
 
     @Test
-    @DisplayName("F5 credentials: AWS keys of a Secret, as people write them")
+    @DisplayName("F5 credentials: AWS keys are read from a Secret, without trailing whitespace")
     void awsKeys() {
         assertThat(found(ClusterResolver.find(
                                 external("c", null),
@@ -120,7 +120,7 @@ class ClusterResolverTest {
     }
 
     @ParameterizedTest
-    @DisplayName("F5 credentials: what is wrong with AWS keys is said without them")
+    @DisplayName("F5 credentials: invalid AWS keys are reported without their values")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -172,7 +172,7 @@ class ClusterResolverTest {
     }
 
     @Test
-    void whoOwnsTheCredentialsChoosesTheAuthority() {
+    void withCredentialsTheAuthorityMustComeFromTheSameSecret() {
         assertThat(found(ClusterResolver.find(
                                 external("c", null), secret("c", ADDRESS, "username=me", "password=x", "ca.crt=PEM")))
                         .trust())
@@ -186,7 +186,7 @@ class ClusterResolverTest {
     }
 
     @Test
-    void anImpossibleUrlOrKeyIsSaidWithoutQuotingIt() {
+    void anInvalidUrlOrKeyIsReportedWithoutItsValue() {
         assertThat(ClusterResolver.find(new External("https://me:secret@host", null, null, null), Map.of()))
                 .isInstanceOfSatisfying(Lookup.Missing.class, missing -> {
                     assertThat(missing.reason()).isEqualTo(SnapshotReason.InvalidSpec);
@@ -197,10 +197,10 @@ class ClusterResolverTest {
     }
 
     @Test
-    void anElasticClusterIsAskedOnceItHasFormed() {
+    void anUnknownElasticClusterIsReportedAsMissing() {
         ClusterDirectory clusters = new ClusterDirectory();
-        ClusterResolver sites = new ClusterResolver(clusters);
-        assertThat(sites.find("ns", new ClusterRef("es")))
+        ClusterResolver resolver = new ClusterResolver(clusters);
+        assertThat(resolver.find("ns", new ClusterRef("es")))
                 .isInstanceOfSatisfying(Lookup.Missing.class, missing -> assertThat(missing.reason())
                         .isEqualTo(SnapshotReason.ClusterMissing));
     }

@@ -20,19 +20,19 @@ class ConnectionPoolTest {
     private Instant now = Instant.parse("2026-05-01T12:00:00Z");
     private final ConnectionPool connections = new ConnectionPool(() -> now, target -> {
         log.add("open " + target.authentication());
-        return new Door(log);
+        return new FakeConnection(log);
     });
 
-    private static final class Door extends FakeElasticsearch implements DataApi.Connection {
+    private static final class FakeConnection extends FakeElasticsearch implements DataApi.Connection {
         private final List<String> log;
 
-        Door(List<String> log) {
+        FakeConnection(List<String> log) {
             this.log = log;
         }
 
         @Override
         public void retarget(Target target) {
-            throw new AssertionError("a door leads to one place");
+            throw new AssertionError("a pooled connection must not change its target");
         }
 
         @Override
@@ -41,50 +41,50 @@ class ConnectionPoolTest {
         }
     }
 
-    private static ClusterEndpoint site(Authentication as) {
+    private static ClusterEndpoint endpoint(Authentication as) {
         return new ClusterEndpoint("es", Target.outside(BaseUrl.of("https://es:9200"), as, new Trust.Public()));
     }
 
     @Test
-    void oneDoorServesManyErrands() {
-        ClusterEndpoint site = site(new Authentication.None());
-        assertThat(connections.to(site)).isSameAs(connections.to(site(new Authentication.None())));
+    void aConnectionIsReusedForTheSameEndpoint() {
+        ClusterEndpoint endpoint = endpoint(new Authentication.None());
+        assertThat(connections.to(endpoint)).isSameAs(connections.to(endpoint(new Authentication.None())));
         assertThat(log).hasSize(1);
     }
 
     @Test
-    void whoComesAsSomebodyElseTakesAnotherDoor() {
-        assertThat(connections.to(site(new Authentication.Basic("me", "old"))))
-                .isNotSameAs(connections.to(site(new Authentication.Basic("me", "new"))));
+    void otherCredentialsGetAnotherConnection() {
+        assertThat(connections.to(endpoint(new Authentication.Basic("me", "old"))))
+                .isNotSameAs(connections.to(endpoint(new Authentication.Basic("me", "new"))));
     }
 
     @Test
-    void doorsThatNobodyUsesAreClosed() {
-        connections.to(site(new Authentication.None()));
+    void idleConnectionsAreClosed() {
+        connections.to(endpoint(new Authentication.None()));
         now = now.plusSeconds(599);
-        connections.to(site(new Authentication.None()));
+        connections.to(endpoint(new Authentication.None()));
         now = now.plusSeconds(599);
-        connections.to(site(new Authentication.Basic("me", "x")));
+        connections.to(endpoint(new Authentication.Basic("me", "x")));
         assertThat(log).doesNotContain("close");
         now = now.plusSeconds(2);
-        connections.to(site(new Authentication.Basic("me", "x")));
+        connections.to(endpoint(new Authentication.Basic("me", "x")));
         assertThat(log).containsOnlyOnce("close");
     }
 
     @Test
-    void allAreClosedInTheEnd() {
-        connections.to(site(new Authentication.None()));
-        connections.to(site(new Authentication.Basic("me", "x")));
+    void closingThePoolClosesAllConnections() {
+        connections.to(endpoint(new Authentication.None()));
+        connections.to(endpoint(new Authentication.Basic("me", "x")));
         connections.close();
         assertThat(log.stream().filter("close"::equals)).hasSize(2);
     }
 
     @Test
-    void nothingGoesThroughOnceTheyAreClosed() {
-        ClusterEndpoint site = site(new Authentication.None());
-        connections.to(site);
+    void aClosedPoolReturnsNoConnection() {
+        ClusterEndpoint endpoint = endpoint(new Authentication.None());
+        connections.to(endpoint);
         connections.close();
         assertThat(log).endsWith("close");
-        assertThatThrownBy(() -> connections.to(site)).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> connections.to(endpoint)).isInstanceOf(CancellationException.class);
     }
 }

@@ -65,7 +65,7 @@ class CredentialsRuleTest {
     }
 
     @Test
-    void secretOfTheOperatorIsRefusedWhateverItSays() {
+    void secretOfTheOperatorIsRefusedEvenWithAMatchingAddress() {
         Secret allowed = secret("https://es.example.org:9200");
         assertThat(CredentialsRule.refusal(allowed, ADDRESS)).isEmpty();
         for (Secret made : List.of(

@@ -33,12 +33,12 @@ class ErrorTextTest {
                 "at 2026-05-01T12:00:00.123Z it was java.lang.Object@1a2b3c4d | at some moment it was java.lang.Object",
                 "logs-2026.05.01 has 12345 documents | logs-2026.05.01 has 12345 documents",
             })
-    void whatChangesEachTimeIsLeftOut(String text, String steady) {
+    void partsThatChangeWithEachRequestAreRemoved(String text, String steady) {
         assertThat(ErrorText.steady(text)).isEqualTo(steady);
     }
 
     @Test
-    void theSameNodesAreToldInTheSameOrder() {
+    void theOrderOfNodeErrorsDoesNotChangeTheText() {
         NodeError one = new NodeError("id-9", Optional.of("es-1"), "no.");
         NodeError two = new NodeError("id-1", Optional.of("es-2"), "no, too.");
         String first = ErrorText.of(new ErrorResponse(500, "x_exception", "[[id-9..", List.of(), List.of(one, two)));
@@ -47,7 +47,7 @@ class ErrorTextTest {
     }
 
     @Test
-    void silenceIsThatOfTheClusterWhicheverNodeWasAsked() {
+    void aTimeoutMessageNamesTheClusterAndNotTheNode() {
         Target target = new Target(
                 List.of(
                         new Endpoint("es-0.es.ns.svc", "10.0.0.1", 9200),
@@ -56,10 +56,11 @@ class ErrorTextTest {
                 new Authentication.None(),
                 new Trust.Public(),
                 "");
-        ClusterResolver.Lookup site = new ClusterResolver.Lookup.Found(new ClusterEndpoint("ns/es", target));
-        assertThat(ErrorText.noAnswer(site, "https://es-0.es.ns.svc:9200 (10.0.0.1) gave no complete answer in time."))
+        ClusterResolver.Lookup lookup = new ClusterResolver.Lookup.Found(new ClusterEndpoint("ns/es", target));
+        assertThat(ErrorText.noAnswer(
+                        lookup, "https://es-0.es.ns.svc:9200 (10.0.0.1) gave no complete answer in time."))
                 .isEqualTo(ErrorText.noAnswer(
-                        site, "https://es-1.es.ns.svc:9200 (10.0.0.2) gave no complete answer in time."))
+                        lookup, "https://es-1.es.ns.svc:9200 (10.0.0.2) gave no complete answer in time."))
                 .isEqualTo("ns/es gave no complete answer in time.");
     }
 }

@@ -15,6 +15,7 @@ import dev.shardwright.elasticsearch.Trust;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.workflow.StoppedException;
 import dev.shardwright.workflow.WaitingException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -22,19 +23,20 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TargetClustersTest {
-    private static final ClusterEndpoint SITE = new ClusterEndpoint(
+    private static final ClusterEndpoint ENDPOINT = new ClusterEndpoint(
             "ns/es",
             Target.outside(BaseUrl.of("https://search.example.org"), new Authentication.None(), new Trust.Public()));
 
-    private ClusterResolver.Lookup lookup = new ClusterResolver.Lookup.Found(SITE);
+    private ClusterResolver.Lookup lookup = new ClusterResolver.Lookup.Found(ENDPOINT);
     private final AtomicBoolean stopped = new AtomicBoolean();
-    private final TargetClusters clusters = new TargetClusters(site -> new FakeElasticsearch());
+    private final TargetClusters clusters = new TargetClusters(endpoint -> new FakeElasticsearch());
     private final TargetCluster cluster = clusters.at(() -> lookup, () -> {
         if (stopped.get()) {
             throw new StoppedException();
@@ -69,20 +71,20 @@ class TargetClustersTest {
     }
 
     @Test
-    void nothingIsAskedWithoutACluster() {
+    void noRequestIsSentWithoutACluster() {
         lookup = new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is none");
         assertThatThrownBy(() -> cluster.ask(api -> {
-                    throw new AssertionError("nothing is to be asked");
+                    throw new AssertionError("no request is expected");
                 }))
                 .isInstanceOf(WaitingException.class)
                 .hasMessage("there is none");
     }
 
     @Test
-    void aStoppedWorkflowAsksNothing() {
+    void aStoppedWorkflowSendsNoRequest() {
         stopped.set(true);
         assertThatThrownBy(() -> cluster.ask(api -> {
-                    throw new AssertionError("nothing is to be asked");
+                    throw new AssertionError("no request is expected");
                 }))
                 .isInstanceOf(StoppedException.class);
     }
@@ -105,6 +107,9 @@ class TargetClustersTest {
                     })));
         }
         four.await();
+        Awaitility.await("the other requests wait too")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> threads.stream().noneMatch(thread -> thread.getState() == Thread.State.RUNNABLE));
         release.countDown();
         for (Thread thread : threads) {
             thread.join();
@@ -112,10 +117,10 @@ class TargetClustersTest {
         assertThat(most).hasValue(4);
     }
 
-    /** A cluster that does not answer keeps each request for half a minute. */
+    /** If a cluster does not answer, each request takes half a minute. */
     @Test
     @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aStoppedWorkflowWaitsNoLongerForItsTurn() throws InterruptedException {
+    void aStoppedWorkflowLeavesTheRequestQueue() throws InterruptedException {
         CountDownLatch busy = new CountDownLatch(4);
         CountDownLatch release = new CountDownLatch(1);
         for (int i = 0; i < 4; i++) {
@@ -146,9 +151,9 @@ class TargetClustersTest {
         release.countDown();
     }
 
-    /** Until then it may be deleted, or have another address. */
+    /** While a request waits in the queue, the cluster can be deleted or get another address. */
     @Test
-    void theClusterIsLookedUpWhenItIsItsTurn() {
+    void theClusterIsLookedUpAgainBeforeTheRequestIsSent() {
         Iterator<ClusterResolver.Lookup> lookups = List.of(
                         lookup, new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "it is deleted"))
                 .iterator();

@@ -8,19 +8,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CatchUpTest {
     @ParameterizedTest
     @CsvSource({
-        // took, the one before, allowed
+        // seconds of this round, of the previous round, of the longest allowed block; next step
         "10,,600,Block",
         "60,,600,Block",
-        "61,,600,Repeat", // a second one may be shorter
+        "61,,600,Repeat", // a second round may be shorter
         "9000,20000,600,Repeat",
-        "500,600,600,Block", // it gets no shorter, and is short enough
+        "500,600,600,Block", // hardly shorter than the previous round, but short enough
         "601,700,600,Wait",
         "90000,90000,600,Wait",
         "30,,20,Repeat",
         "30,31,20,Wait",
         "20,31,20,Block",
     })
-    void theLengthOfARoundSaysWhatFollows(long seconds, Long before, long most, CatchUp.Step step) {
+    void theDurationOfARoundDecidesTheNextStep(long seconds, Long before, long most, CatchUp.Step step) {
         assertThat(CatchUp.after(seconds, before, most)).isEqualTo(step);
     }
 }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 
 class ChildResourcesTest {
     private static final Migration PLAIN = Migrations.migration("indices: ['logs-*']");
-    private final ChildResources parts = new ChildResources(PLAIN);
+    private final ChildResources children = new ChildResources(PLAIN);
 
     @Test
-    void thePlaceIsWrittenToByTheSourceAlone() {
-        SnapshotRepository source = parts.source();
-        SnapshotRepository target = parts.target();
+    void onlyTheSourceWritesToTheRepository() {
+        SnapshotRepository source = children.source();
+        SnapshotRepository target = children.target();
         assertThat(source.getMetadata().getName()).isEqualTo("move-source");
         assertThat(target.getMetadata().getName()).isEqualTo("move-target");
         assertThat(source.getSpec().external().url()).contains("old");
@@ -37,9 +37,9 @@ class ChildResourcesTest {
     }
 
     @Test
-    void aSideMaySeeThePlaceItsOwnWay() {
+    void eachSideCanOverrideRepositorySettings() {
         Migration migration = Migrations.migration("indices: []");
-        Migration s3 = Migrations.over(migration, """
+        Migration s3 = Migrations.withRepositoryAndTarget(migration, """
                 name: way
                 s3: {bucket: b, client: both, credentials: {type: InstanceRole}}
                 """, """
@@ -54,7 +54,7 @@ class ChildResourcesTest {
         assertThat(both.target().getSpec().s3().client()).isEqualTo("mine");
         assertThat(both.target().getSpec().s3().credentials().secretName()).isEqualTo("keys");
         assertThat(both.target().getSpec().s3().bucket()).isEqualTo("b");
-        Migration fs = Migrations.over(migration, "fs: {location: /snap}", """
+        Migration fs = Migrations.withRepositoryAndTarget(migration, "fs: {location: /snap}", """
                 external: {url: "http://new.example.org"}
                 fsLocation: /mnt
                 """);
@@ -63,23 +63,23 @@ class ChildResourcesTest {
     }
 
     @Test
-    void theFirstCopyOverwritesNothingAndTheRestOverwritesIt() {
-        Restore first = parts.restore(ChildResources.FIRST);
-        Restore rest = parts.restore(3);
+    void theFirstRestoreOverwritesNothingAndDeltaRestoresOverwrite() {
+        Restore first = children.restore(ChildResources.FIRST);
+        Restore delta = children.restore(3);
         assertThat(first.getMetadata().getName()).isEqualTo("move-copy");
-        assertThat(rest.getMetadata().getName()).isEqualTo("move-delta-3");
+        assertThat(delta.getMetadata().getName()).isEqualTo("move-delta-3");
         assertThat(first.getSpec().conflict()).isEqualTo(Conflict.Fail);
-        assertThat(rest.getSpec().conflict()).isEqualTo(Conflict.Overwrite);
-        assertThat(rest.getSpec().snapshotRef().name()).isEqualTo("move-delta-3");
-        assertThat(rest.getSpec().repositoryRef().name()).isEqualTo("move-target");
-        assertThat(rest.getSpec().verification()).isEqualTo(Verification.Counts);
-        assertThat(rest.getSpec().dryRun()).isFalse();
-        assertThat(rest.getSpec().includeGlobalState()).isFalse();
+        assertThat(delta.getSpec().conflict()).isEqualTo(Conflict.Overwrite);
+        assertThat(delta.getSpec().snapshotRef().name()).isEqualTo("move-delta-3");
+        assertThat(delta.getSpec().repositoryRef().name()).isEqualTo("move-target");
+        assertThat(delta.getSpec().verification()).isEqualTo(Verification.Counts);
+        assertThat(delta.getSpec().dryRun()).isFalse();
+        assertThat(delta.getSpec().includeGlobalState()).isFalse();
     }
 
     @Test
-    void snapshotsTakeWhatIsMeantAndNothingElse() {
-        Snapshot snapshot = parts.snapshot(ChildResources.FIRST);
+    void snapshotsContainOnlyTheSelectedIndices() {
+        Snapshot snapshot = children.snapshot(ChildResources.FIRST);
         assertThat(snapshot.getSpec().indices()).containsExactly("logs-*");
         assertThat(snapshot.getSpec().repositoryRef().name()).isEqualTo("move-source");
         assertThat(snapshot.getSpec().includeGlobalState()).isFalse();
@@ -92,12 +92,12 @@ class ChildResourcesTest {
     }
 
     @Test
-    void whatAnEarlierMigrationOfTheNameMadeIsNotOurs() {
+    void childrenOfAnEarlierMigrationWithTheSameNameAreNotOwned() {
         Migration again = Migrations.migration("indices: ['logs-*']");
         again.getMetadata().setUid("another");
-        assertThat(Ownership.by(again, parts.source())).isFalse();
-        Snapshot nobodys = parts.snapshot(1);
-        nobodys.getMetadata().setOwnerReferences(List.of());
-        assertThat(Ownership.by(PLAIN, nobodys)).isFalse();
+        assertThat(Ownership.by(again, children.source())).isFalse();
+        Snapshot unowned = children.snapshot(1);
+        unowned.getMetadata().setOwnerReferences(List.of());
+        assertThat(Ownership.by(PLAIN, unowned)).isFalse();
     }
 }

@@ -28,7 +28,7 @@ class CopyCheckTest {
     }
 
     @Test
-    void writesAreKnownOnlyIfTheyAreForEveryIndex() {
+    void operationCountsAreKnownOnlyIfEveryIndexHasOne() {
         IndexOperations known = new IndexOperations("u", 1, 9);
         assertThat(CopyCheck.operations(counts(EXACT))).contains(Map.of("logs", known, "orders", known));
         for (IndexCount gap : List.of(
@@ -41,7 +41,7 @@ class CopyCheckTest {
     }
 
     @Test
-    void onlyWhatAnEarlierSnapshotHadIsNotNew() {
+    void indicesThatAreNotInTheEarlierSnapshotAreNew() {
         Counts earlier = new Counts("e", List.of(), Map.of("logs", EXACT, "deleted", EXACT));
         assertThat(CopyCheck.newIndices(counts(EXACT), earlier)).containsExactly("orders");
     }

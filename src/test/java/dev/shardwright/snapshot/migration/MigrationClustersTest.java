@@ -31,13 +31,13 @@ import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What migrations ask and change: an answer is whole or it is none. */
+/** The requests of a Migration to its clusters. An incomplete answer counts as no answer. */
 class MigrationClustersTest {
     private static final List<String> ALL = List.of();
     private static final Map<String, IndexOperations> COUNTED =
             Map.of("a", new IndexOperations("u", 1, 9), "b", new IndexOperations("u", 1, 9));
 
-    /** Answers what a test has put in; a name in {@code silent} is not answered, one in {@code refusing} is refused. */
+    /** Returns the test's data. Requests for names in {@code silent} fail; those in {@code refusing} are refused. */
     private static final class Fake extends FakeElasticsearch {
         final Map<String, Map<String, String>> settings = new TreeMap<>();
         final Map<String, IndexOperations> operations = new HashMap<>();
@@ -57,14 +57,14 @@ class MigrationClustersTest {
                 return refused(404, refusing.get(index), "no");
             }
             done.add(what + " " + index);
-            return granted(value);
+            return accepted(value);
         }
 
         @Override
         public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
             return silent.contains("indices")
                     ? Reply.failure(FailureKind.MALFORMED, "cut")
-                    : granted(settings.entrySet().stream()
+                    : accepted(settings.entrySet().stream()
                             .map(e -> new IndexDetails(
                                     e.getKey(),
                                     "u",
@@ -87,9 +87,9 @@ class MigrationClustersTest {
         @Override
         public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
             whileAsked.run();
-            Map<String, IndexOperations> told = new HashMap<>(operations);
-            told.keySet().retainAll(names);
-            return change("asks", names.getFirst(), told);
+            Map<String, IndexOperations> result = new HashMap<>(operations);
+            result.keySet().retainAll(names);
+            return change("asks", names.getFirst(), result);
         }
 
         @Override
@@ -118,21 +118,21 @@ class MigrationClustersTest {
             new MigrationClusters(cluster(Migrations.SOURCE), cluster(Migrations.TARGET));
 
     private TargetCluster cluster(ClusterResolver.Lookup found) {
-        return new TargetClusters(site -> fake).at(() -> found, () -> {});
+        return new TargetClusters(endpoint -> fake).at(() -> found, () -> {});
     }
 
-    private static void waits(SnapshotReason reason, ThrowingCallable request) {
+    private static void assertWaits(SnapshotReason reason, ThrowingCallable request) {
         assertThatExceptionOfType(WaitingException.class).isThrownBy(request).satisfies(e -> assertThat(e.reason())
                 .isEqualTo(reason));
     }
 
-    private static void fails(ThrowingCallable request) {
+    private static void assertFails(ThrowingCallable request) {
         assertThatExceptionOfType(FailedException.class).isThrownBy(request).satisfies(e -> assertThat(e.reason())
                 .isEqualTo(SnapshotReason.Refused));
     }
 
     @Test
-    void whatTakesWritesIsToldByItsBlocks() {
+    void indexBlocksDetermineWhichIndicesAreWritable() {
         fake.settings.put("open", Map.of());
         fake.settings.put("full", Map.of("index.blocks.read_only_allow_delete", "true"));
         fake.settings.put("false", Map.of("index.blocks.write", "false"));
@@ -149,7 +149,7 @@ class MigrationClustersTest {
     }
 
     @Test
-    void onlyStreamsThatAreMeantCount() {
+    void onlySelectedDataStreamsCount() {
         fake.streams.add(new DataStreamInfo("metrics", List.of(".ds-m-1")));
         fake.streams.add(new DataStreamInfo(".kept", List.of()));
         fake.settings.put(".ds-m-1", Map.of());
@@ -160,15 +160,15 @@ class MigrationClustersTest {
     }
 
     @Test
-    void halfAnAnswerIsNone() {
+    void theWorkflowWaitsIfOneOfTheRequestsFails() {
         fake.silent.add("indices");
-        waits(SnapshotReason.UnexpectedAnswer, () -> clusters.sourceIndices(ALL));
-        waits(SnapshotReason.UnexpectedAnswer, () -> clusters.findChange(ALL, COUNTED));
-        waits(SnapshotReason.UnexpectedAnswer, () -> clusters.findOnTarget(List.of("a")));
+        assertWaits(SnapshotReason.UnexpectedAnswer, () -> clusters.sourceIndices(ALL));
+        assertWaits(SnapshotReason.UnexpectedAnswer, () -> clusters.findChange(ALL, COUNTED));
+        assertWaits(SnapshotReason.UnexpectedAnswer, () -> clusters.findOnTarget(List.of("a")));
         fake.silent.clear();
         fake.silent.add("streams");
-        waits(SnapshotReason.Overloaded, () -> clusters.sourceIndices(ALL));
-        waits(SnapshotReason.Overloaded, () -> clusters.findChange(ALL, COUNTED));
+        assertWaits(SnapshotReason.Overloaded, () -> clusters.sourceIndices(ALL));
+        assertWaits(SnapshotReason.Overloaded, () -> clusters.findChange(ALL, COUNTED));
     }
 
     @Test
@@ -176,28 +176,28 @@ class MigrationClustersTest {
         clusters.blockWrites("a");
         assertThat(fake.done).containsExactly("blocks a");
         fake.silent.add("b");
-        waits(SnapshotReason.Unreachable, () -> clusters.blockWrites("b"));
+        assertWaits(SnapshotReason.Unreachable, () -> clusters.blockWrites("b"));
         fake.refusing.put("c", "no_such_request");
-        fails(() -> clusters.blockWrites("c"));
+        assertFails(() -> clusters.blockWrites("c"));
         fake.refusing.put("c", "process_cluster_event_timeout_exception");
-        waits(SnapshotReason.Refused, () -> clusters.blockWrites("c"));
+        assertWaits(SnapshotReason.Refused, () -> clusters.blockWrites("c"));
         fake.refusing.put("c", "index_not_found_exception");
         clusters.blockWrites("c");
     }
 
     @Test
-    void opensAllThatItCan() {
+    void unblocksAsManyIndicesAsPossible() {
         List<String> blocked = List.of("a", "b", "c", "gone", "open");
         for (String index : List.of("a", "b", "c", "another")) {
             fake.settings.put(index, Map.of("index.blocks.write", "true"));
         }
         fake.settings.put("open", Map.of());
         fake.silent.add("a");
-        waits(SnapshotReason.Unreachable, () -> clusters.allowWrites(blocked));
+        assertWaits(SnapshotReason.Unreachable, () -> clusters.allowWrites(blocked));
         assertThat(fake.done).containsExactly("opens b", "opens c");
         fake.silent.clear();
         fake.refusing.put("b", "cluster_block_exception");
-        waits(SnapshotReason.Refused, () -> clusters.allowWrites(blocked));
+        assertWaits(SnapshotReason.Refused, () -> clusters.allowWrites(blocked));
         fake.refusing.put("b", "index_not_found_exception");
         clusters.allowWrites(blocked);
         assertThat(fake.done).endsWith("opens a", "opens c");
@@ -205,25 +205,25 @@ class MigrationClustersTest {
         fake.done.clear();
         fake.settings.put("d", Map.of("index.blocks.write", "true"));
         fake.silent.addAll(List.of("a", "b", "c"));
-        waits(SnapshotReason.Unreachable, () -> clusters.allowWrites(List.of("a", "b", "c", "d")));
+        assertWaits(SnapshotReason.Unreachable, () -> clusters.allowWrites(List.of("a", "b", "c", "d")));
         assertThat(fake.done)
-                .as("a cluster that does not answer is left in peace")
+                .as("a cluster that does not answer gets no further requests")
                 .isEmpty();
     }
 
     /** With a full disk, Elasticsearch answers 429 for each index that has a shard on this node. */
     @Test
-    void indicesThatCannotBeOpenedNowDoNotKeepTheOthersBlocked() {
+    void indicesThatCannotBeUnblockedNowDoNotKeepTheOthersBlocked() {
         List<String> blocked = List.of("a", "b", "c", "d");
         blocked.forEach(index -> fake.settings.put(index, Map.of("index.blocks.write", "true")));
         fake.silent.addAll(List.of("a", "b", "c"));
         fake.problem = FailureKind.BUSY;
-        waits(SnapshotReason.Overloaded, () -> clusters.allowWrites(blocked));
+        assertWaits(SnapshotReason.Overloaded, () -> clusters.allowWrites(blocked));
         assertThat(fake.done).containsExactly("opens d");
     }
 
     @Test
-    void whateverIsNotAsItWasCountedIsTold() {
+    void everyChangeSinceTheCountIsReported() {
         assertThat(changed(f -> {})).isEmpty();
         assertThat(changed(f -> f.operations.put("b", new IndexOperations("u", 1, 10))))
                 .as("written to")
@@ -232,25 +232,25 @@ class MigrationClustersTest {
                 .as("another number of shards")
                 .contains("b");
         assertThat(changed(f -> f.operations.put("b", new IndexOperations("v", 1, 9))))
-                .as("made anew")
+                .as("deleted and created again")
                 .contains("b");
         assertThat(changed(f -> f.operations.remove("a")))
                 .as("no shard answers")
                 .contains("a");
         assertThat(changed(f -> f.settings.put("a", Map.of())))
-                .as("takes writes")
+                .as("accepts writes")
                 .contains("a");
         assertThat(changed(f -> f.settings.remove("b"))).as("gone").contains("b");
         assertThat(changed(f -> f.settings.put("new", Map.of("index.blocks.write", "true"))))
                 .as("appeared, and is blocked")
                 .contains("new");
         assertThat(changed(f -> f.refusing.put("b", "index_closed_exception")))
-                .as("cannot be asked")
+                .as("the request is refused")
                 .contains("b");
-        waits(SnapshotReason.Unreachable, () -> changed(f -> f.silent.add("b")));
+        assertWaits(SnapshotReason.Unreachable, () -> changed(f -> f.silent.add("b")));
     }
 
-    /** With thousands of indices, this takes minutes. The application can create an index at any time. */
+    /** With thousands of indices, the check takes minutes. The application can create an index at any time. */
     @Test
     void anIndexThatAppearsWhileTheOthersAreCheckedIsFound() {
         assertThat(changed(f -> f.whileAsked = () -> f.settings.put("new", Map.of())))
@@ -269,7 +269,7 @@ class MigrationClustersTest {
     }
 
     @Test
-    void aliasesAreMadeAtOnceAndOnlyThoseThatAreThereAreRemoved() {
+    void aliasesAreCreatedInOneRequestAndOnlyExistingOnesAreRemoved() {
         List<AliasSwitch> aliases = List.of(new AliasSwitch("x", "a"), new AliasSwitch("y", "b"));
         clusters.createAliases(aliases, () -> {});
         assertThat(fake.done)
@@ -286,16 +286,16 @@ class MigrationClustersTest {
         clusters.createAliases(List.of(), () -> {});
         assertThat(fake.done).isEmpty();
         fake.refusing.put("aliases", "index_not_found_exception");
-        fails(() -> clusters.createAliases(aliases, () -> {}));
+        assertFails(() -> clusters.createAliases(aliases, () -> {}));
         fake.silent.add("aliases");
-        waits(SnapshotReason.Overloaded, () -> clusters.removeAliases(aliases));
-        waits(SnapshotReason.Unreachable, () -> clusters.createAliases(aliases, () -> {}));
+        assertWaits(SnapshotReason.Overloaded, () -> clusters.removeAliases(aliases));
+        assertWaits(SnapshotReason.Unreachable, () -> clusters.createAliases(aliases, () -> {}));
     }
 
-    /** A request may have waited for others. */
+    /** The request may have waited in the queue behind other requests. */
     @Test
-    void anAliasIsNotMadeIfTheLastCheckForbidsIt() {
-        waits(
+    void anAliasIsNotCreatedIfTheLastCheckFails() {
+        assertWaits(
                 SnapshotReason.BlockTooLong,
                 () -> clusters.createAliases(List.of(new AliasSwitch("x", "a")), () -> {
                     throw new WaitingException(SnapshotReason.BlockTooLong, "it is too late");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When a Migration may go that blocks writes to its source. */
+/** The deletion of a Migration that blocks writes to its source. */
 class MigrationDeletionTest {
     private static final String WITH_SERVICE = "cutover: {move: Proceed, service: {name: search}}";
     private static final String WITH_ALIAS = "cutover: {move: Proceed, aliases: [{alias: all, index: logs}]}";
@@ -47,7 +47,7 @@ class MigrationDeletionTest {
 
     @ParameterizedTest
     @CsvSource({
-        // the Service leads to, the last phase, the application uses
+        // host of the Service, last phase, cluster that the application uses
         "old.example.org, DeltaRestoring, Source",
         "old.example.org, Switching, Source",
         "old.example.org, Switched, Source",
@@ -62,7 +62,7 @@ class MigrationDeletionTest {
         ", Switching, Unknown",
         ", Switched, Target",
     })
-    void theServiceSaysWhereTheApplicationIs(String host, Phase phase, Usage usage) {
+    void theServiceDeterminesWhichClusterTheApplicationUses(String host, Phase phase, Usage usage) {
         assertThat(MigrationDeletion.usage(at(phase, WITH_SERVICE), service(host)))
                 .isEqualTo(usage);
         assertThat(MigrationDeletion.usage(at(phase, WITH_SERVICE.replace("Proceed", "RollBack")), service(host)))
@@ -71,7 +71,7 @@ class MigrationDeletionTest {
 
     @ParameterizedTest
     @EnumSource(Phase.class)
-    void withoutAServiceTheLastPhaseSaysSo(Phase phase) {
+    void withoutAServiceTheLastPhaseDeterminesTheCluster(Phase phase) {
         assertThat(MigrationDeletion.usage(at(phase, "cutover: {move: Proceed}"), Optional.empty()))
                 .isEqualTo(phase == Phase.Switched ? Usage.Target : Usage.Source);
     }
@@ -80,30 +80,32 @@ class MigrationDeletionTest {
     @EnumSource(
             value = Phase.class,
             names = {"DeltaSnapshotting", "DeltaRestoring", "Switching"})
-    void aMigrationIsKeptUntilItsSourceIsOpen(Phase phase) {
-        CalmMigration migration = new CalmMigration(WITH_ALIAS).reach(phase).markDeleted();
-        migration.silence(true);
+    void aMigrationIsKeptUntilItsSourceIsWritable(Phase phase) {
+        ControlledMigration migration =
+                new ControlledMigration(WITH_ALIAS).clientFor(phase).markDeleted();
+        migration.setUnreachable(true);
         migration.run(MINUTE);
         assertThat(migration.condition("SourceWritable").getReason()).isEqualTo("Unreachable");
         assertThat(migration.condition("SourceWritable").getMessage())
                 .contains("logs, orders", "no answer", Labels.FORCE_DELETE);
-        migration.silence(false);
+        migration.setUnreachable(false);
         migration.run(MINUTE);
         assertThat(migration.blocked()).isEmpty();
         assertThat(migration.secretKept).isFalse();
         assertThat(migration.events).isEmpty();
     }
 
-    private static void annotate(CalmMigration migration, String value) {
+    private static void annotate(ControlledMigration migration, String value) {
         Migration next = Migrations.with(migration.resource, migration.resource.getStatus());
         next.getMetadata().setAnnotations(Map.of(Labels.FORCE_DELETE, value));
         migration.change(next);
     }
 
     @Test
-    void aPersonCanGiveUp() {
-        CalmMigration migration =
-                new CalmMigration(WITH_ALIAS).reach(Phase.DeltaRestoring).markDeleted();
+    void theForceDeleteAnnotationEndsTheWait() {
+        ControlledMigration migration = new ControlledMigration(WITH_ALIAS)
+                .clientFor(Phase.DeltaRestoring)
+                .markDeleted();
         migration.sourceKnown = false;
         annotate(migration, "yes");
         migration.run(MINUTE);
@@ -115,8 +117,9 @@ class MigrationDeletionTest {
 
     @Test
     void aSourceThatWasDeletedIsNotWaitedFor() {
-        CalmMigration migration =
-                new CalmMigration(WITH_ALIAS).reach(Phase.DeltaRestoring).markDeleted();
+        ControlledMigration migration = new ControlledMigration(WITH_ALIAS)
+                .clientFor(Phase.DeltaRestoring)
+                .markDeleted();
         migration.isSourceDeleted = true;
         int requests = migration.operator.requests;
         migration.run(MINUTE);
@@ -127,8 +130,8 @@ class MigrationDeletionTest {
 
     @Test
     void anApplicationThatUsesTheTargetLeavesTheSourceBlocked() {
-        CalmMigration migration =
-                new CalmMigration(WITH_SERVICE).run(Duration.ofHours(1)).markDeleted();
+        ControlledMigration migration =
+                new ControlledMigration(WITH_SERVICE).run(Duration.ofHours(1)).markDeleted();
         migration.run(MINUTE);
         assertThat(migration.blocked()).containsExactly("logs", "orders");
         assertThat(migration.events)
@@ -139,8 +142,8 @@ class MigrationDeletionTest {
 
     @Test
     void anUnknownServiceIsWaitedFor() {
-        CalmMigration migration =
-                new CalmMigration(WITH_SERVICE).reach(Phase.Switching).markDeleted();
+        ControlledMigration migration =
+                new ControlledMigration(WITH_SERVICE).clientFor(Phase.Switching).markDeleted();
         migration.service = Optional.empty();
         migration.run(MINUTE);
         assertThat(migration.condition("SourceWritable").getReason()).isEqualTo("ServiceUnclear");
@@ -150,12 +153,12 @@ class MigrationDeletionTest {
     @Test
     void aliasesAreRemovedFromTheTargetOnlyIfItAnswers() {
         for (boolean answers : List.of(true, false)) {
-            CalmMigration migration = new CalmMigration(WITH_ALIAS)
+            ControlledMigration migration = new ControlledMigration(WITH_ALIAS)
                     .run(Duration.ofHours(1))
                     .move(Move.RollBack)
-                    .reach(Phase.RollingBack)
+                    .clientFor(Phase.RollingBack)
                     .markDeleted();
-            migration.target.isSilent = !answers;
+            migration.target.isUnreachable = !answers;
             migration.run(MINUTE);
             assertThat(migration.blocked()).isEmpty();
             assertThat(migration.aliases().isEmpty()).isEqualTo(answers);
@@ -164,7 +167,7 @@ class MigrationDeletionTest {
     }
 
     @Test
-    void whatStaysBlockedIsNamedWithTheRequestThatOpensIt() {
+    void eventsNameBlockedIndicesAndTheRequestThatUnblocksThem() {
         List<String> indices = IntStream.range(0, 60)
                 .mapToObj(i -> "an-index-with-a-long-name-" + i)
                 .toList();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A thousand Migrations with a live writer, faults, kills and people; each is told by its seed. */
+/** A thousand Migrations with a writing application, faults, operator kills and user actions; one per seed. */
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class MigrationSimulationTest {
@@ -20,20 +20,20 @@ class MigrationSimulationTest {
     private static final int RUNS = Integer.getInteger("migration.runs", Stories.outOf(1_000));
 
     @Test
-    void everyStoryEndsWell() {
-        Map<String, Integer> endings = new TreeMap<>();
+    void guaranteesHoldInEveryStory() {
+        Map<String, Integer> outcomes = new TreeMap<>();
         for (long seed = SEED; seed < SEED + RUNS; seed++) {
             MigrationStory story = new MigrationStory(seed);
-            List<String> wrongs = story.tell();
-            if (!wrongs.isEmpty()) {
-                fail("-Dmigration.seed=" + seed + " -Dmigration.runs=1: " + wrongs + "\n"
+            List<String> violations = story.simulate();
+            if (!violations.isEmpty()) {
+                fail("-Dmigration.seed=" + seed + " -Dmigration.runs=1: " + violations + "\n"
                         + String.join("\n", story.trace));
             }
-            endings.merge(story.ending(), 1, Integer::sum);
+            outcomes.merge(story.outcome(), 1, Integer::sum);
         }
         if (RUNS >= 1_000) {
-            assertThat(endings)
-                    .as("stories end in every way")
+            assertThat(outcomes)
+                    .as("every outcome occurs in some story")
                     .containsKeys(
                             "Verified",
                             "Switched",

@@ -8,8 +8,8 @@ import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.fakes.SimulatedOperator.Fate;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.simulation.VirtualClock;
@@ -29,71 +29,71 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * One Migration from its creation to its end, in virtual time: the real workflows, a live writer, an operator that is
- * killed, and people who interfere.
+ * One Migration from its creation to its end, in virtual time: the real workflows, an application that writes, operator
+ * kills, and users who interfere.
  */
 final class MigrationStory extends MigrationWorld {
-    /** Until then, things go wrong. */
+    /** Faults occur until this time. */
     private static final Duration TROUBLE = Duration.ofMinutes(4);
 
     private static final Duration DECISIONS = Duration.ofMinutes(5);
     private static final Duration END = Duration.ofMinutes(40);
-    /** So long an answer may be acted on; and a little, to act. */
-    private static final Duration LOOK_LASTS = Duration.ofMinutes(5).plusSeconds(5);
+    /** How long the operator may rely on an answer, plus a few seconds to act on it. */
+    private static final Duration ANSWER_VALIDITY = Duration.ofMinutes(5).plusSeconds(5);
 
-    private static final Set<Phase> LEADING = EnumSet.of(Phase.Switching, Phase.Switched, Phase.RollingBack);
+    private static final Set<Phase> SWITCH_PHASES = EnumSet.of(Phase.Switching, Phase.Switched, Phase.RollingBack);
 
-    private final List<String> wrongs = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
     private boolean gone;
-    /** No cluster answers while it is deleted. */
+    /** Whether the clusters do not answer during the deletion. */
     private boolean silent;
 
     private boolean secretReleased;
     private boolean deletedInAnyPhase;
-    /** Until then Kubernetes does not answer. */
+    /** The API server does not answer until this time. */
     private Instant outage = VirtualClock.START;
 
-    private final Random chance = operator.chance;
+    private final Random random = operator.random;
     private long versions;
-    /** The workflow under way has to end, for another one is to run. */
+    /** Whether the running workflow must stop, so that the deletion workflow can run. */
     private boolean stopped;
-    /** The operator looks at the resource, finished or not. */
+    /** Whether a reconcile is due, even if the resource has finished. */
     private boolean due = true;
 
     private Optional<MigrationStatus> settled = Optional.empty();
-    private int changesThen;
+    private int changesAtEnd;
 
     MigrationStory(long seed) {
         super(seed);
         storesJson = false;
-        operator.fates =
+        operator.outcomes =
                 receiver -> receiver == Receiver.Kubernetes && instant().isBefore(outage)
-                        ? Fate.LostBefore
-                        : operator.byChance(receiver);
+                        ? RequestOutcome.LostBefore
+                        : operator.randomOutcome(receiver);
         operator.downtime =
-                () -> Duration.ofSeconds(chance.nextInt(5) == 0 ? 360 + chance.nextInt(240) : 1 + chance.nextInt(10));
+                () -> Duration.ofSeconds(random.nextInt(5) == 0 ? 360 + random.nextInt(240) : 1 + random.nextInt(10));
         operator.whenStarted = () -> due = true;
         build();
     }
 
-    /** Tells the story; what is wrong with it, in words. */
-    List<String> tell() {
-        if (chance.nextInt(3) > 0) {
-            operator.faults = chance.nextDouble() * 0.3;
-            children.failing = chance.nextBoolean();
+    /** Runs the story and returns the violations of guarantees. */
+    List<String> simulate() {
+        if (random.nextInt(3) > 0) {
+            operator.faults = random.nextDouble() * 0.3;
+            children.failing = random.nextBoolean();
         }
-        for (int i = chance.nextInt(5); i > 0; i--) {
-            clock.after(chance.nextInt(180_000), operator::kill);
+        for (int i = random.nextInt(5); i > 0; i--) {
+            clock.after(random.nextInt(180_000), operator::kill);
         }
-        for (int i = chance.nextInt(5); i > 0; i--) {
-            clock.after(500 + chance.nextInt(200_000), this::meddle);
+        for (int i = random.nextInt(5); i > 0; i--) {
+            clock.after(500 + random.nextInt(200_000), this::interfere);
         }
-        for (int i = chance.nextInt(3); i > 0; i--) {
-            clock.after(Duration.ofMillis(chance.nextInt((int) DECISIONS.toMillis())), this::decide);
+        for (int i = random.nextInt(3); i > 0; i--) {
+            clock.after(Duration.ofMillis(random.nextInt((int) DECISIONS.toMillis())), this::decide);
         }
-        deletedInAnyPhase = chance.nextInt(5) == 0;
-        if (chance.nextInt(10) == 0) {
-            clock.after(chance.nextInt(240_000), this::deleted);
+        deletedInAnyPhase = random.nextInt(5) == 0;
+        if (random.nextInt(10) == 0) {
+            clock.after(random.nextInt(240_000), this::deleteMigration);
         }
         clock.after(TROUBLE, () -> {
             service = service.filter(s -> !new TrafficSwitch(resource).isTaken(Optional.of(s)));
@@ -102,22 +102,22 @@ final class MigrationStory extends MigrationWorld {
             sourceKnown = true;
             source.indices.values().forEach(i -> i.open = true);
             children.failing = false;
-            trace("quiet");
+            trace("faults end");
             wake();
         });
         writer();
         while (instant().isBefore(until()) && !gone) {
             if (operator.isAlive() && due) {
-                work();
+                reconcile();
             } else {
                 clock.next(Long.MAX_VALUE);
             }
         }
-        judge();
-        return wrongs;
+        checkEndState();
+        return violations;
     }
 
-    /** A while after the end, and after the last decision: nothing is to happen then. */
+    /** The end of the story: some time after the Migration has finished and after the last user decision. */
     private Instant until() {
         Instant decided = VirtualClock.START.plus(DECISIONS).plusSeconds(90);
         return settled.map(s -> Instant.parse(s.finishedAt()).plusSeconds(90))
@@ -126,30 +126,30 @@ final class MigrationStory extends MigrationWorld {
     }
 
     private void build() {
-        for (int i = 1 + chance.nextInt(4); i > 0; i--) {
+        for (int i = 1 + random.nextInt(4); i > 0; i--) {
             newIndex("logs-" + i);
         }
         List<String> spec = new ArrayList<>();
-        if (chance.nextInt(8) > 0) {
+        if (random.nextInt(8) > 0) {
             spec.add("cutover:");
-            spec.add("  move: " + (chance.nextInt(4) == 0 ? "Wait" : "Proceed"));
-            if (chance.nextInt(5) == 0) {
-                spec.add("  maxBlockSeconds: " + (10 + chance.nextInt(40)));
+            spec.add("  move: " + (random.nextInt(4) == 0 ? "Wait" : "Proceed"));
+            if (random.nextInt(5) == 0) {
+                spec.add("  maxBlockSeconds: " + (10 + random.nextInt(40)));
             }
-            if (chance.nextBoolean()) {
+            if (random.nextBoolean()) {
                 spec.add("  service: {name: search}");
             }
-            if (chance.nextBoolean()) {
+            if (random.nextBoolean()) {
                 spec.add("  aliases: [{alias: all, index: logs-1}]");
             }
         }
         resource = Migrations.migration(spec.toArray(String[]::new));
-        children.slowest = chance.nextInt(5) == 0 ? 150_000 : 20_000;
-        if (chance.nextInt(10) == 0) {
+        children.maxLatencyMillis = random.nextInt(5) == 0 ? 150_000 : 20_000;
+        if (random.nextInt(10) == 0) {
             service = Optional.of(foreign());
         }
-        if (chance.nextInt(10) == 0) {
-            Snapshot theirs = new ChildResources(resource).snapshot(chance.nextInt(2));
+        if (random.nextInt(10) == 0) {
+            Snapshot theirs = new ChildResources(resource).snapshot(random.nextInt(2));
             theirs.getMetadata().setOwnerReferences(List.of());
             children.make(theirs);
         }
@@ -161,17 +161,17 @@ final class MigrationStory extends MigrationWorld {
     private void writer() {
         if (!source.indices.isEmpty()) {
             List<FakeIndex> all = List.copyOf(source.indices.values());
-            FakeIndex index = all.get(chance.nextInt(all.size()));
+            FakeIndex index = all.get(random.nextInt(all.size()));
             if (index.isWritable()) {
                 write(index);
             }
         }
-        clock.after(50 + chance.nextInt(1_500), this::writer);
+        clock.after(50 + random.nextInt(1_500), this::writer);
     }
 
-    /** A write may take its time. Whoever blocks an index by its settings does not wait for it. */
+    /** A write can take some time. A block that is set in the index settings does not wait for it. */
     private void write(FakeIndex index) {
-        String id = "d" + chance.nextInt(12);
+        String id = "d" + random.nextInt(12);
         long version = ++versions;
         Runnable[] landing = new Runnable[1];
         landing[0] = () -> {
@@ -180,7 +180,7 @@ final class MigrationStory extends MigrationWorld {
             }
         };
         index.writesInProgress.add(landing[0]);
-        clock.after(chance.nextInt(10) == 0 ? chance.nextInt(1_500) : 1, landing[0]);
+        clock.after(random.nextInt(10) == 0 ? random.nextInt(1_500) : 1, landing[0]);
     }
 
     private void newIndex(String name) {
@@ -195,8 +195,8 @@ final class MigrationStory extends MigrationWorld {
         due = true;
     }
 
-    /** As the reconciler does. */
-    private void work() {
+    /** Starts the same workflow as the reconciler would. */
+    private void reconcile() {
         due = false;
         stopped = false;
         if (isDeleted()) {
@@ -230,7 +230,7 @@ final class MigrationStory extends MigrationWorld {
         boolean wasKnown = sourceKnown;
         secretReleased |= SecretsInUse.mayRelease(migration);
         super.releaseSecrets(migration);
-        // Whoever deleted it makes a new one when all is quiet.
+        // After the period with faults, the user creates the deleted Secret again.
         sourceKnown |= wasKnown && instant().isAfter(VirtualClock.START.plus(TROUBLE));
     }
 
@@ -244,7 +244,7 @@ final class MigrationStory extends MigrationWorld {
     public void apply(Service next) {
         super.apply(next);
         if (next.getSpec().getExternalName().startsWith("new")) {
-            judgeLeading("the Service");
+            checkBeforeSwitch("the Service");
         }
     }
 
@@ -255,33 +255,35 @@ final class MigrationStory extends MigrationWorld {
         Optional<MigrationStatus> before = Optional.ofNullable(old.getStatus());
         List<String> blocked = before.map(MigrationStatus::blockedIndices).orElse(List.of());
         if (settled.isPresent()) {
-            wrongs.add("a settled one was written again");
+            violations.add("the status of a finished Migration was written again");
         }
-        known(blocked, status);
+        adoptRecentBlocks(blocked, status);
         if (status.phase() == Phase.Switched
                 && before.filter(s -> s.phase() != Phase.Switched).isPresent()) {
-            if (resource.getSpec().cutover().service() == null) { // else that was judged when it was led
-                judgeLeading("Switched");
+            if (resource.getSpec().cutover().service() == null) { // otherwise, apply(Service) has checked it
+                checkBeforeSwitch("Switched");
             }
-            judgeSwitched();
+            checkSwitched();
         }
         if (status.phase() == Phase.Ended && !condition("Succeeded").getStatus().equals("True")) {
-            judgeOpened();
+            checkSourceRestored();
         }
-        if (status.phase() == Phase.DeltaRestoring && chance.nextInt(4) == 0) {
-            clock.after(chance.nextInt(25_000), chance.nextInt(3) > 0 ? this::writeThrough : this::breakDown);
+        if (status.phase() == Phase.DeltaRestoring && random.nextInt(4) == 0) {
+            clock.after(
+                    random.nextInt(25_000),
+                    random.nextInt(3) > 0 ? this::writeDespiteBlock : this::startApiServerOutage);
         }
-        if (deletedInAnyPhase && chance.nextInt(status.blockedIndices().isEmpty() ? 60 : 5) == 0) {
-            clock.after(chance.nextInt(300), this::deleted);
+        if (deletedInAnyPhase && random.nextInt(status.blockedIndices().isEmpty() ? 60 : 5) == 0) {
+            clock.after(random.nextInt(300), this::deleteMigration);
         }
         if (MigrationWorkflow.isOver(resource) && !isDeleted()) {
             settled = Optional.of(status);
-            changesThen = source.changes.size() + target.changes.size();
+            changesAtEnd = source.changes.size() + target.changes.size();
         }
     }
 
-    /** What others block between a look and the note of it cannot be told apart. */
-    private void known(List<String> before, MigrationStatus status) {
+    /** A block that another client sets between the operator's read and its status write counts as the operator's. */
+    private void adoptRecentBlocks(List<String> before, MigrationStatus status) {
         for (String name : status.blockedIndices()) {
             FakeIndex index = source.indices.get(name);
             if (index != null
@@ -298,32 +300,32 @@ final class MigrationStory extends MigrationWorld {
         return resource.isMarkedForDeletion();
     }
 
-    // ---- people and accidents
+    // ---- user actions and faults
 
-    private void deleted() {
+    private void deleteMigration() {
         if (gone || isDeleted()) {
             return;
         }
-        if (chance.nextBoolean()) {
+        if (random.nextBoolean()) {
             deleteSecret();
         }
         trace("the Migration is deleted");
-        silent = chance.nextInt(4) == 0;
+        silent = random.nextInt(4) == 0;
         if (silent) {
             operator.faults = 1;
-            clock.after(Duration.ofSeconds(chance.nextInt(900)), () -> {
+            clock.after(Duration.ofSeconds(random.nextInt(900)), () -> {
                 trace("the clusters answer again");
                 silent = false;
                 operator.faults = 0;
             });
         }
-        if (chance.nextInt(4) == 0) {
+        if (random.nextInt(4) == 0) {
             service = Optional.empty();
         }
-        if (chance.nextInt(8) == 0) {
-            clock.after(Duration.ofSeconds(chance.nextInt(300)), this::force);
+        if (random.nextInt(8) == 0) {
+            clock.after(Duration.ofSeconds(random.nextInt(300)), this::forceDeletion);
         }
-        clock.after(Duration.ofMinutes(25), this::giveUp);
+        clock.after(Duration.ofMinutes(25), this::checkAndForceDeletion);
         settled = Optional.empty();
         Migration next = copy();
         next.getMetadata().setDeletionTimestamp(instant().toString());
@@ -332,27 +334,27 @@ final class MigrationStory extends MigrationWorld {
         due = true;
     }
 
-    private void force() {
-        trace("a person gives up");
+    private void forceDeletion() {
+        trace("a user forces the deletion");
         Migration next = copy();
         next.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
         change(next);
     }
 
-    /** What still waits by then needs a person, and says so. */
-    private void giveUp() {
+    /** Forces the deletion. If the Migration still exists by now, its status must ask for a user action. */
+    private void checkAndForceDeletion() {
         Optional<Condition> why = Conditions.find(resource.getStatus().conditions(), "SourceWritable")
                 .filter(c -> c.getStatus().equals("False"))
                 .filter(c -> c.getReason().equals("ServiceUnclear")
                         || (secretReleased && c.getReason().equals("SecretMissing")))
                 .filter(c -> c.getMessage().contains("shardwright.dev/force-delete"));
         if (why.isEmpty()) {
-            wrongs.add("it is not gone, and does not say why: " + resource.getStatus());
+            violations.add("the Migration still exists and does not report why: " + resource.getStatus());
         }
-        force();
+        forceDeletion();
     }
 
-    /** What CEL lets through. */
+    /** Changes spec.cutover in a way that the CEL rules allow. */
     private void decide() {
         Cutover cutover = resource.getSpec().cutover();
         if (cutover == null || cutover.move() == Cutover.Move.RollBack) {
@@ -360,32 +362,32 @@ final class MigrationStory extends MigrationWorld {
         }
         if (isStuck()) {
             trace("writes may be blocked for longer");
-            change(Migrations.allowing(resource, 900));
+            change(Migrations.withMaxBlockSeconds(resource, 900));
             return;
         }
         boolean waits = cutover.move() == Cutover.Move.Wait;
-        if (!waits && chance.nextInt(3) > 0) {
+        if (!waits && random.nextInt(3) > 0) {
             return;
         }
-        Cutover.Move next = waits && chance.nextInt(5) > 0 ? Cutover.Move.Proceed : Cutover.Move.RollBack;
+        Cutover.Move next = waits && random.nextInt(5) > 0 ? Cutover.Move.Proceed : Cutover.Move.RollBack;
         trace("move: " + next);
-        change(Migrations.moving(resource, next));
+        change(Migrations.withMove(resource, next));
         if (phase() == Phase.Switched) {
             settled = Optional.empty();
         }
     }
 
-    private void meddle() {
+    private void interfere() {
         List<FakeIndex> all = List.copyOf(source.indices.values());
-        FakeIndex index = all.get(chance.nextInt(all.size()));
-        int what = chance.nextInt(14);
-        trace("somebody: " + what + " " + index.name);
+        FakeIndex index = all.get(random.nextInt(all.size()));
+        int what = random.nextInt(14);
+        trace("another client: " + what + " " + index.name);
         switch (what) {
             case 0, 1 -> {
-                String name = "logs-" + (10 + chance.nextInt(90));
+                String name = "logs-" + (10 + random.nextInt(90));
                 newIndex(name);
-                if (chance.nextInt(4) == 0 && !target.indices.containsKey(name)) {
-                    trace("the target has had a " + name + " of its own");
+                if (random.nextInt(4) == 0 && !target.indices.containsKey(name)) {
+                    trace("the target already has an index " + name);
                     foreign.add(name);
                     target.add(new FakeIndex(name, target.newId(), 1, Map.of()));
                 }
@@ -415,38 +417,38 @@ final class MigrationStory extends MigrationWorld {
                 full.write("d", "" + ++versions);
                 source.blockByOthers(full);
             }
-            case 9 -> accident();
+            case 9 -> disturbKubernetesObjects();
             case 10 -> deleteSecret();
-            case 11 -> openAgainAndAgain();
+            case 11 -> unblockRepeatedly();
             case 12 -> index.open = false;
             default -> {
                 source.streams.clear();
-                if (chance.nextInt(3) == 0) {
+                if (random.nextInt(3) == 0) {
                     source.streams.add(new DataStreamInfo("metrics", List.of(".ds-metrics-1")));
                 }
             }
         }
     }
 
-    /** Somebody opens an index, writes, and blocks it again. */
-    private void writeThrough() {
-        trace("somebody writes to what is blocked");
+    /** Another client unblocks an index, writes, and blocks it again. */
+    private void writeDespiteBlock() {
+        trace("another client writes to blocked indices");
         for (FakeIndex index : source.indices.values()) {
-            if (chance.nextBoolean()) {
-                index.write("d" + chance.nextInt(12), "" + ++versions);
+            if (random.nextBoolean()) {
+                index.write("d" + random.nextInt(12), "" + ++versions);
             }
         }
     }
 
-    private void breakDown() {
-        trace("Kubernetes breaks down");
-        outage = instant().plusSeconds(chance.nextInt(600));
+    private void startApiServerOutage() {
+        trace("the API server is down");
+        outage = instant().plusSeconds(random.nextInt(600));
     }
 
-    private void openAgainAndAgain() {
+    private void unblockRepeatedly() {
         source.indices.values().forEach(source::unblockByOthers);
         if (instant().isBefore(VirtualClock.START.plus(TROUBLE))) {
-            clock.after(Duration.ofSeconds(1 + chance.nextInt(15)), this::openAgainAndAgain);
+            clock.after(Duration.ofSeconds(1 + random.nextInt(15)), this::unblockRepeatedly);
         }
     }
 
@@ -468,8 +470,8 @@ final class MigrationStory extends MigrationWorld {
         index.writesInProgress.clear();
     }
 
-    private void accident() {
-        switch (chance.nextInt(4)) {
+    private void disturbKubernetesObjects() {
+        switch (random.nextInt(4)) {
             case 0 -> service = Optional.of(foreign());
             case 1 -> children.counts.clear();
             case 2 -> children.snapshots.clear();
@@ -478,100 +480,100 @@ final class MigrationStory extends MigrationWorld {
         wake();
     }
 
-    // ---- what must hold
+    // ---- guarantees
 
-    /** Whatever an index of the source had when its writes were last counted is on the target before anything leads there. */
-    private void judgeLeading(String what) {
-        if (phase() == null || !LEADING.contains(phase())) {
-            wrongs.add(what + " led to the target at " + phase());
+    /** Before traffic goes to the target, it has all documents that the source had when writes were last counted. */
+    private void checkBeforeSwitch(String what) {
+        if (phase() == null || !SWITCH_PHASES.contains(phase())) {
+            violations.add(what + " switched to the target at " + phase());
         }
-        if (source.lastList.isBefore(instant().minus(LOOK_LASTS))) {
-            wrongs.add(what + " led to the target after a look at " + source.lastList);
+        if (source.lastList.isBefore(instant().minus(ANSWER_VALIDITY))) {
+            violations.add(what + " switched to the target after the indices were listed at " + source.lastList);
         }
         if (!source.writableThen.isEmpty()) {
-            wrongs.add(what + " led to the target, and the source took writes in " + source.writableThen);
+            violations.add(what + " switched to the target, and the source accepted writes in " + source.writableThen);
         }
         for (FakeIndex index : source.indices.values()) {
             SourceCluster.Counted last =
                     source.counted.getOrDefault(index, new SourceCluster.Counted(Instant.MIN, Map.of()));
-            if (last.at().isBefore(instant().minus(LOOK_LASTS))) {
-                wrongs.add(what + " led to the target after the writes of " + index.name + " were counted at "
+            if (last.at().isBefore(instant().minus(ANSWER_VALIDITY))) {
+                violations.add(what + " switched to the target after the writes of " + index.name + " were counted at "
                         + last.at());
             }
             FakeIndex copy = target.indices.get(index.name);
             last.documents().forEach((id, document) -> {
                 if (copy == null || !document.equals(copy.documents.get(id))) {
-                    wrongs.add(what + " led to the target, which lacks " + id + " of " + index.name
+                    violations.add(what + " switched to the target, which lacks " + id + " of " + index.name
                             + "; its writes were last counted at " + last.at());
                 }
             });
         }
     }
 
-    private void judgeOpened() {
+    private void checkSourceRestored() {
         for (FakeIndex index : source.indices.values()) {
             if (source.isBlockedByOperator(index)) {
-                wrongs.add("index " + index.name + " stays blocked");
+                violations.add("index " + index.name + " stays blocked");
             }
         }
         if (!aliases().isEmpty()) {
-            wrongs.add("an alias stays on the target");
+            violations.add("an alias stays on the target");
         }
-        if (leadsToTarget()) {
-            wrongs.add("the Service still leads to the target");
+        if (pointsToTarget()) {
+            violations.add("the Service still points to the target");
         }
     }
 
-    private boolean leadsToTarget() {
+    private boolean pointsToTarget() {
         return service.filter(s -> !new TrafficSwitch(resource).isTaken(service))
                 .filter(s -> s.getSpec().getExternalName().startsWith("new"))
                 .isPresent();
     }
 
-    private void judge() {
-        wrongs.addAll(source.wrongs);
+    private void checkEndState() {
+        violations.addAll(source.violations);
         if (attempts > 2_500 || operator.requests > 10_000) {
-            wrongs.add("a hot loop: " + attempts + " attempts, " + operator.requests + " requests");
+            violations.add("a hot loop: " + attempts + " attempts, " + operator.requests + " requests");
         }
-        if (settled.isPresent() && changesThen != source.changes.size() + target.changes.size()) {
-            wrongs.add("something was changed after the end");
+        if (settled.isPresent() && changesAtEnd != source.changes.size() + target.changes.size()) {
+            violations.add("something was changed after the end");
         }
-        source.indices.values().stream().filter(source::isBlockedByOperator).forEach(this::judgeBlocked);
+        source.indices.values().stream().filter(source::isBlockedByOperator).forEach(this::checkBlockedIndex);
         if (gone) {
-            judgeAliases();
+            checkAliases();
             return;
         }
         if (isDeleted()) {
-            wrongs.add("it is not gone");
-        } else if (!isAtRest()) {
-            wrongs.add("it has not ended: " + resource.getStatus());
+            violations.add("the deleted Migration still exists");
+        } else if (!isFinishedOrWaitingForUser()) {
+            violations.add("it has not ended: " + resource.getStatus());
         }
     }
 
-    /** No index stays blocked unnoticed, nor while the application uses the source, unless a person wants it so. */
-    private void judgeBlocked(FakeIndex index) {
-        boolean said = gone
+    /** A blocked index must be reported. Unless the deletion is forced, the application must not use the source. */
+    private void checkBlockedIndex(FakeIndex index) {
+        boolean isReported = gone
                 ? events.stream().anyMatch(e -> e.contains(index.name))
                 : resource.getStatus().blockedIndices().contains(index.name)
                         && Conditions.find(resource.getStatus().conditions(), "SourceWritable")
                                 .filter(c -> c.getStatus().equals("False"))
                                 .isPresent();
-        if (!said) {
-            wrongs.add("index " + index.name + " is blocked, and nothing says so");
+        if (!isReported) {
+            violations.add("index " + index.name + " is blocked, and this is not reported");
         }
-        boolean switched = phase() == Phase.Switched && !leadsToSource();
-        if (!isForced() && !switched && !leadsToTarget()) {
-            wrongs.add("index " + index.name + " is blocked, and the application uses the source");
+        boolean switched = phase() == Phase.Switched && !pointsToSource();
+        if (!isForced() && !switched && !pointsToTarget()) {
+            violations.add("index " + index.name + " is blocked, and the application uses the source");
         }
     }
 
-    /** When the application is back at the source, nothing leads to the target any more, or an event says so. */
-    private void judgeAliases() {
+    /** After a rollback, no alias remains on the target, or an event reports it. */
+    private void checkAliases() {
         boolean rolledBack = phase() == Phase.RollingBack || phase() == Phase.Ended;
-        boolean said =
+        boolean isReported =
                 aliases().stream().allMatch(alias -> events.stream().anyMatch(e -> e.contains("\"" + alias + "\"")));
-        if (rolledBack && !isForced() && !said) {
-            wrongs.add("the aliases " + aliases() + " stay on the target");
+        if (rolledBack && !isForced() && !isReported) {
+            violations.add("the aliases " + aliases() + " stay on the target");
         }
     }
 
@@ -579,8 +581,8 @@ final class MigrationStory extends MigrationWorld {
         return resource.getMetadata().getAnnotations().containsKey("shardwright.dev/force-delete");
     }
 
-    private boolean leadsToSource() {
-        return new TrafficSwitch(resource).leadsTo(resource.getSpec().source(), service);
+    private boolean pointsToSource() {
+        return new TrafficSwitch(resource).pointsTo(resource.getSpec().source(), service);
     }
 
     private boolean isStuck() {
@@ -591,25 +593,25 @@ final class MigrationStory extends MigrationWorld {
                 .isPresent();
     }
 
-    private void judgeSwitched() {
+    private void checkSwitched() {
         Cutover cutover = resource.getSpec().cutover();
-        if (cutover.service() != null && !leadsToTarget()) {
-            wrongs.add("it is switched, and the Service does not lead to the target");
+        if (cutover.service() != null && !pointsToTarget()) {
+            violations.add("it is switched, and the Service does not point to the target");
         }
         if (aliases().size() != cutover.aliases().size()) {
-            wrongs.add("it is switched, and has the aliases " + aliases());
+            violations.add("it is switched, and has the aliases " + aliases());
         }
     }
 
-    private boolean isAtRest() {
+    private boolean isFinishedOrWaitingForUser() {
         boolean waits = phase() == Phase.Waiting;
         return waits
                 ? resource.getSpec().cutover().move() == Cutover.Move.Wait || isStuck()
                 : phase() == Phase.Ended || phase() == Phase.Switched;
     }
 
-    /** How it ended, in one word. */
-    String ending() {
+    /** The outcome of the story, in one word. */
+    String outcome() {
         return gone
                 ? "Deleted"
                 : Conditions.find(resource.getStatus().conditions(), "Succeeded")

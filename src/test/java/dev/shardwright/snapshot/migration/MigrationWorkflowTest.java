@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a Migration does, and what keeps it from doing it: an unknown fact never leads to the target. */
+/** The steps of a Migration and their preconditions. It never switches to the target while a fact is unknown. */
 class MigrationWorkflowTest {
     private static final String SERVICE = "service: {name: search}, aliases: [{alias: all, index: logs}]";
     private static final String PROCEED = "cutover: {move: Proceed, " + SERVICE + "}";
@@ -31,28 +31,28 @@ class MigrationWorkflowTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration LONG = Duration.ofMinutes(30);
 
-    private final CalmMigration migration = new CalmMigration(PROCEED);
+    private final ControlledMigration migration = new ControlledMigration(PROCEED);
 
-    private Optional<String> leadsTo() {
+    private Optional<String> serviceHost() {
         return migration.service.map(s -> s.getSpec().getExternalName());
     }
 
-    private void staysAtTheSource(String reason) {
+    private void assertEndsAtTheSource(String reason) {
         migration.run(LONG);
         assertThat(migration.result()).isEqualTo("False " + reason);
         assertThat(migration.phase()).isEqualTo(Phase.Ended);
         assertThat(migration.blocked()).isEmpty();
         assertThat(migration.aliases()).isEmpty();
-        assertThat(leadsTo()).contains("old.example.org");
+        assertThat(serviceHost()).contains("old.example.org");
         assertThat(migration.status().blockedIndices()).isEmpty();
         assertThat(migration.status().switchedAt()).isNull();
     }
 
-    // ---- the way
+    // ---- cutover and rollback
 
     @Test
     void withoutACutoverItEndsWithTheFirstCopy() {
-        CalmMigration copy = new CalmMigration().run(LONG);
+        ControlledMigration copy = new ControlledMigration().run(LONG);
         assertThat(copy.phases()).containsExactly(Phase.Registering, Phase.Snapshotting, Phase.Restoring, Phase.Ended);
         assertThat(copy.result()).isEqualTo("True Verified");
         assertThat(copy.condition("Copied").getStatus()).isEqualTo("True");
@@ -98,24 +98,24 @@ class MigrationWorkflowTest {
                 .toList();
     }
 
-    /** Also one of a later version: it continues from what the status records. */
+    /** This can be a later operator version: it continues from the recorded status. */
     @ParameterizedTest
     @EnumSource(
             value = Phase.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"Reopening", "RollingBack", "Ended"})
     void anotherOperatorContinuesInEachPhase(Phase phase) {
-        migration.reach(phase).run(LONG);
+        migration.clientFor(phase).run(LONG);
         assertThat(migration.result()).isEqualTo("True Switched");
         assertThat(migration.children.snapshots).hasSize(3);
     }
 
     @Test
-    void theWayBackGoesByServiceThenSourceThenAliases() {
+    void rollBackResetsTheServiceThenUnblocksTheSourceThenRemovesAliases() {
         migration.run(LONG);
         migration.trace.clear();
         migration.move(Move.RollBack);
-        staysAtTheSource("RolledBack");
+        assertEndsAtTheSource("RolledBack");
         assertThat(changes())
                 .containsExactly(
                         "Service leads to old.example.org", "unblocks logs", "unblocks orders", "removes alias all");
@@ -126,26 +126,26 @@ class MigrationWorkflowTest {
             value = Phase.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"Registering", "Reopening", "RollingBack", "Ended"})
-    void rollBackIsHeardInEachPhase(Phase phase) {
-        migration.reach(phase).move(Move.RollBack);
-        staysAtTheSource("RolledBack");
+    void rollBackWorksInEachPhase(Phase phase) {
+        migration.clientFor(phase).move(Move.RollBack);
+        assertEndsAtTheSource("RolledBack");
     }
 
-    /** What the application wrote to the target until the roll-back would be lost. */
+    /** Otherwise, the application's writes to the target before the rollback would be lost. */
     @Test
     void rollBackDuringTheLastCheckPreventsTheSwitch() {
-        migration.reach(Phase.Switching);
+        migration.clientFor(Phase.Switching);
         migration.clock.after(20, () -> migration.move(Move.RollBack));
-        staysAtTheSource("RolledBack");
+        assertEndsAtTheSource("RolledBack");
         assertThat(changes()).doesNotContain("adds alias all", "Service leads to new.example.org");
     }
 
     @Test
     void rollBackInterruptsTheBlockOfManyIndices() {
         IntStream.range(0, 300).forEach(i -> migration.addIndex("many-" + i));
-        migration.reach(Phase.Blocking);
+        migration.clientFor(Phase.Blocking);
         migration.clock.after(Duration.ofSeconds(2), () -> migration.move(Move.RollBack));
-        staysAtTheSource("RolledBack");
+        assertEndsAtTheSource("RolledBack");
         assertThat(changes()).filteredOn(change -> change.startsWith("blocks")).hasSize(100);
     }
 
@@ -157,14 +157,14 @@ class MigrationWorkflowTest {
         assertThat(migration.service).isEmpty();
     }
 
-    /** A Service that this Migration never led anywhere may lead where it does for good reason. */
+    /** If this Migration has not switched the Service, a user may have set its host on purpose. */
     @Test
-    void theWayBackLeavesAServiceThatWasNotLed() {
-        migration.reach(Phase.DeltaRestoring);
-        lead("new.example.org", "move");
+    void rollBackDoesNotChangeAServiceThatItDidNotSwitchOrDoesNotOwn() {
+        migration.clientFor(Phase.DeltaRestoring);
+        setService("new.example.org", "move");
         migration.move(Move.RollBack).run(LONG);
-        assertThat(leadsTo()).contains("new.example.org");
-        CalmMigration switched = new CalmMigration(PROCEED).run(LONG);
+        assertThat(serviceHost()).contains("new.example.org");
+        ControlledMigration switched = new ControlledMigration(PROCEED).run(LONG);
         switched.service = Optional.of(new ServiceBuilder(switched.service.orElseThrow())
                 .editMetadata()
                 .withLabels(null)
@@ -175,20 +175,20 @@ class MigrationWorkflowTest {
         assertThat(switched.blocked()).isEmpty();
     }
 
-    // ---- what is not known
+    // ---- unknown facts
 
     @ParameterizedTest
     @EnumSource(
             value = Phase.class,
             names = {"Registering", "Waiting", "Blocking", "DeltaRestoring", "Switching"})
     void aClusterThatDoesNotAnswerIsWaitedFor(Phase phase) {
-        migration.reach(phase);
-        migration.silence(true);
+        migration.clientFor(phase);
+        migration.setUnreachable(true);
         migration.run(MINUTE.multipliedBy(2));
         assertThat(migration.phase()).isEqualTo(phase);
         assertThat(migration.result()).isEqualTo("Unknown Unreachable");
         assertThat(migration.status().waitingFor()).isNotNull();
-        migration.silence(false);
+        migration.setUnreachable(false);
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
     }
 
@@ -196,8 +196,8 @@ class MigrationWorkflowTest {
     @EnumSource(
             value = Phase.class,
             names = {"Registering", "Waiting", "Blocking", "DeltaRestoring", "Switching"})
-    void aClusterThatCannotBeAskedIsWaitedFor(Phase phase) {
-        migration.reach(phase).sourceKnown = false;
+    void aMissingSecretIsWaitedFor(Phase phase) {
+        migration.clientFor(phase).sourceKnown = false;
         migration.run(MINUTE.multipliedBy(2));
         assertThat(migration.phase()).isEqualTo(phase);
         assertThat(migration.result()).isEqualTo("Unknown SecretMissing");
@@ -205,56 +205,56 @@ class MigrationWorkflowTest {
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
     }
 
-    /** The Secret is needed to open the source again. */
+    /** The Secret is needed to unblock the source. */
     @Test
-    void withoutASecretThatStaysNothingIsBlocked() {
-        migration.reach(Phase.Blocking).secretDeleted = true;
+    void nothingIsBlockedIfTheSecretCannotBeKept() {
+        migration.clientFor(Phase.Blocking).secretDeleted = true;
         migration.run(MINUTE);
         assertThat(migration.result()).isEqualTo("Unknown SecretMissing");
         assertThat(migration.blocked()).isEmpty();
         assertThat(migration.status().blockedIndices()).isEmpty();
         migration.secretDeleted = false;
-        migration.reach(Phase.DeltaSnapshotting);
+        migration.clientFor(Phase.DeltaSnapshotting);
         assertThat(migration.secretKept).isTrue();
     }
 
-    /** After the switch, the operator did not need it any more. */
+    /** The operator released the Secret after the switch, and needs it again for the rollback. */
     @Test
-    void theSecretStaysUntilARollBackHasOpenedTheSource() {
-        migration.run(LONG).move(Move.RollBack).silence(true);
+    void theSecretIsKeptUntilARollBackHasUnblockedTheSource() {
+        migration.run(LONG).move(Move.RollBack).setUnreachable(true);
         migration.run(MINUTE);
         assertThat(migration.phase()).isEqualTo(Phase.RollingBack);
         assertThat(migration.secretKept).isTrue();
-        migration.silence(false);
-        staysAtTheSource("RolledBack");
+        migration.setUnreachable(false);
+        assertEndsAtTheSource("RolledBack");
         assertThat(migration.secretKept).isFalse();
     }
 
     @Test
     void aMissingSecretDoesNotPreventARollBack() {
-        migration.run(LONG).move(Move.RollBack).reach(Phase.RollingBack).secretDeleted = true;
-        staysAtTheSource("RolledBack");
+        migration.run(LONG).move(Move.RollBack).clientFor(Phase.RollingBack).secretDeleted = true;
+        assertEndsAtTheSource("RolledBack");
     }
 
     @ParameterizedTest
     @EnumSource(
             value = Phase.class,
             names = {"DeltaSnapshotting", "DeltaRestoring", "Switching"})
-    void withoutCountsNothingLeadsToTheTarget(Phase phase) {
-        migration.reach(phase);
+    void withoutCountsTheMigrationDoesNotSwitch(Phase phase) {
+        migration.clientFor(phase);
         if (phase == Phase.DeltaRestoring) {
             migration.run(Duration.ofSeconds(1)); // creates the Restore
-            migration.clock.advance(MINUTE); // it has compared them
+            migration.clock.advance(MINUTE); // the Restore has compared the counts
         }
         migration.children.counts.clear();
-        staysAtTheSource("CountsMissing");
+        assertEndsAtTheSource("CountsMissing");
     }
 
     @Test
-    void theSnapshotOfSomebodyElseProvesNothing() {
-        migration.reach(Phase.Switching);
+    void countsOfASnapshotThatIsNotOwnedAreNotUsed() {
+        migration.clientFor(Phase.Switching);
         disown(migration.children.snapshots.get("move-delta-2"));
-        staysAtTheSource("CountsMissing");
+        assertEndsAtTheSource("CountsMissing");
     }
 
     private static void disown(HasMetadata child) {
@@ -263,7 +263,7 @@ class MigrationWorkflowTest {
 
     // ---- Snapshots, Restores and repositories
 
-    static Stream<Consumer<CalmMigration>> children() {
+    static Stream<Consumer<ControlledMigration>> children() {
         return Stream.of(
                 m -> m.children.make(new ChildResources(m.resource).source()),
                 m -> m.children.make(new ChildResources(m.resource).target()),
@@ -275,7 +275,7 @@ class MigrationWorkflowTest {
 
     @ParameterizedTest
     @MethodSource("children")
-    void whatAnotherHasMadeIsNotUsed(Consumer<CalmMigration> child) {
+    void aChildResourceThatIsNotOwnedIsNotUsed(Consumer<ControlledMigration> child) {
         child.accept(migration);
         Stream.of(migration.children.repositories, migration.children.snapshots, migration.children.restores)
                 .flatMap(all -> all.values().stream())
@@ -287,26 +287,26 @@ class MigrationWorkflowTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Snapshot move-copy", "Restore move-copy", "Restore move-delta-1", "Snapshot move-delta-2"})
-    void oneThatFailsKeepsTheApplicationAtTheSource(String child) {
+    void aFailedChildResourceKeepsTheApplicationAtTheSource(String child) {
         migration.children.results.put(child, "Partial");
-        staysAtTheSource("Partial");
+        assertEndsAtTheSource("Partial");
         assertThat(migration.condition("Succeeded").getMessage()).startsWith(child);
     }
 
     /** The documents of the last changes must be compared. */
     @ParameterizedTest
     @ValueSource(strings = {"NotVerified", "CountMismatch"})
-    void aLastRestoreThatDoesNotAgreeLeadsNowhere(String result) {
+    void anUnverifiedLastRestorePreventsTheSwitch(String result) {
         migration.children.results.put("Restore move-delta-2", result);
-        staysAtTheSource(result);
+        assertEndsAtTheSource(result);
     }
 
     @Test
-    void aSnapshotThatFailsBeforeTheBlockIsTakenAgainThreeTimes() {
+    void aSnapshotBeforeTheBlockHasThreeAttempts() {
         migration.children.results.put("Snapshot move-delta-1", "Partial");
         migration.children.results.put("Snapshot move-delta-2", "Partial");
-        assertThat(migration.reach(Phase.Blocking).status().round()).isEqualTo(3);
-        CalmMigration another = new CalmMigration(PROCEED);
+        assertThat(migration.clientFor(Phase.Blocking).status().round()).isEqualTo(3);
+        ControlledMigration another = new ControlledMigration(PROCEED);
         for (int round = 1; round <= 3; round++) {
             another.children.results.put("Snapshot move-delta-" + round, "Partial");
         }
@@ -318,15 +318,13 @@ class MigrationWorkflowTest {
 
     @Test
     void nothingIsBlockedWhileNodesChange() {
-        migration.reach(Phase.CatchUpRestoring).changing = Optional.of("a node restarts");
+        migration.clientFor(Phase.CatchUpRestoring).changing = Optional.of("a node restarts");
         migration.run(LONG);
         assertThat(migration.result()).isEqualTo("Unknown ClusterChanging");
         assertThat(migration.blocked()).isEmpty();
-        assertThat(migration.status().round())
-                .as("nothing is copied again and again")
-                .isEqualTo(1);
+        assertThat(migration.status().round()).as("no further round is copied").isEqualTo(1);
         migration.changing = Optional.empty();
-        assertThat(migration.reach(Phase.Blocking).status().round())
+        assertThat(migration.clientFor(Phase.Blocking).status().round())
                 .as("much may have been written since")
                 .isEqualTo(2);
     }
@@ -334,16 +332,17 @@ class MigrationWorkflowTest {
     /** Otherwise, writes would be blocked until everything is copied that was written in the meantime. */
     @Test
     void afterALongWaitTheChangesAreCopiedAgainBeforeTheBlock() {
-        migration.reach(Phase.Blocking).sourceKnown = false;
+        migration.clientFor(Phase.Blocking).sourceKnown = false;
         migration.run(LONG).sourceKnown = true;
-        migration.reach(Phase.CatchUpSnapshotting);
+        migration.clientFor(Phase.CatchUpSnapshotting);
         assertThat(migration.source.changes).isEmpty();
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
     }
 
     @Test
     void theUsersDecisionIsWaitedForWithoutRequests() {
-        CalmMigration waits = new CalmMigration("cutover: {move: Wait, " + SERVICE + "}").reach(Phase.Waiting);
+        ControlledMigration waits =
+                new ControlledMigration("cutover: {move: Wait, " + SERVICE + "}").clientFor(Phase.Waiting);
         waits.run(MINUTE);
         assertThat(waits.result()).isEqualTo("Unknown Waiting");
         assertThat(waits.status().waitingFor()).contains("spec.cutover.move");
@@ -357,21 +356,21 @@ class MigrationWorkflowTest {
 
     @Test
     void aBlockThatWouldBeTooLongIsTheUsersDecision() {
-        CalmMigration slow = new CalmMigration("cutover: {move: Proceed, maxBlockSeconds: 100}");
+        ControlledMigration slow = new ControlledMigration("cutover: {move: Proceed, maxBlockSeconds: 100}");
         slow.children.fastest = 150_000;
         slow.run(LONG);
         assertThat(slow.phase()).isEqualTo(Phase.Waiting);
         assertThat(slow.result()).isEqualTo("Unknown BlockTooLong");
         assertThat(slow.status().waitingFor()).contains("spec.cutover.maxBlockSeconds", "100 s");
         assertThat(slow.source.changes).isEmpty();
-        slow.change(Migrations.allowing(slow.resource, 400));
+        slow.change(Migrations.withMaxBlockSeconds(slow.resource, 400));
         assertThat(slow.run(LONG).result()).isEqualTo("True Switched");
     }
 
     @Test
     void writesAreBlockedNoLongerThanTheUserAllows() {
-        migration.reach(Phase.DeltaSnapshotting).children.fastest = 3_600_000;
-        migration.reach(Phase.Reopening);
+        migration.clientFor(Phase.DeltaSnapshotting).children.fastest = 3_600_000;
+        migration.clientFor(Phase.Reopening);
         assertThat(Duration.between(Instant.parse(migration.status().blockedAt()), migration.instant()))
                 .isBetween(Duration.ofSeconds(600), Duration.ofSeconds(602));
         migration.run(MINUTE);
@@ -385,27 +384,27 @@ class MigrationWorkflowTest {
     /** An operator that was down must not switch an application that has waited for too long. */
     @Test
     void theSwitchIsNotMadeTooLate() {
-        migration.reach(Phase.Switching);
+        migration.clientFor(Phase.Switching);
         migration.clock.advance(Duration.ofMinutes(10));
-        staysAtTheSource("BlockTooLong");
+        assertEndsAtTheSource("BlockTooLong");
     }
 
     /** With thousands of indices, the last check takes minutes. */
     @Test
     void theTimeForTheSwitchCanEndDuringTheLastCheck() {
-        migration.reach(Phase.Switching);
+        migration.clientFor(Phase.Switching);
         migration.clock.after(20, () -> migration.clock.advance(Duration.ofMinutes(10)));
-        staysAtTheSource("BlockTooLong");
+        assertEndsAtTheSource("BlockTooLong");
         assertThat(changes()).doesNotContain("adds alias all", "Service leads to new.example.org");
     }
 
     @Test
     void aClosedIndexIsWaitedForWithoutABlock() {
-        migration.reach(Phase.Waiting).source.indices.get("logs").open = false;
+        migration.clientFor(Phase.Waiting).source.indices.get("logs").open = false;
         migration.run(MINUTE);
         assertThat(migration.result()).isEqualTo("Unknown IndexClosed");
         migration.source.indices.get("logs").open = true;
-        migration.reach(Phase.DeltaSnapshotting).source.indices.get("logs").open = false;
+        migration.clientFor(Phase.DeltaSnapshotting).source.indices.get("logs").open = false;
         migration.run(MINUTE);
         assertThat(migration.result()).isEqualTo("Unknown IndexClosed");
         assertThat(migration.source.indices.get("orders").isWritable()).isTrue();
@@ -419,53 +418,53 @@ class MigrationWorkflowTest {
         migration.run(LONG);
         assertThat(migration.result()).isEqualTo("False DataStreams");
         assertThat(migration.children.snapshots).isEmpty();
-        CalmMigration late = new CalmMigration(PROCEED).reach(Phase.Blocking);
+        ControlledMigration late = new ControlledMigration(PROCEED).clientFor(Phase.Blocking);
         late.source.streams.add(METRICS);
         assertThat(late.run(LONG).result()).isEqualTo("False DataStreams");
-        CalmMigration copy = new CalmMigration();
+        ControlledMigration copy = new ControlledMigration();
         copy.source.streams.add(METRICS);
         assertThat(copy.run(LONG).result()).isEqualTo("True Verified");
     }
 
-    // ---- the rest must be known to the last document
+    // ---- the last delta must contain every document
 
     private void write(String index) {
         migration.source.indices.get(index).write("new", "9");
     }
 
     @Test
-    void whatIsWrittenInSpiteOfTheBlockIsCopiedAgain() {
-        migration.reach(Phase.DeltaSnapshotting);
+    void writesDespiteTheBlockAreCopiedInAnotherRound() {
+        migration.clientFor(Phase.DeltaSnapshotting);
         migration.clock.after(Duration.ofSeconds(4), () -> write("logs"));
-        migration.reach(Phase.Blocking).reach(Phase.DeltaRestoring);
+        migration.clientFor(Phase.Blocking).clientFor(Phase.DeltaRestoring);
         assertThat(migration.status().round()).isEqualTo(3);
         write("orders");
-        migration.reach(Phase.Blocking).run(LONG);
+        migration.clientFor(Phase.Blocking).run(LONG);
         assertThat(migration.result()).isEqualTo("True Switched");
         assertThat(migration.target.indices.get("logs").documents).containsKey("new");
         assertThat(migration.target.indices.get("orders").documents).containsKey("new");
     }
 
     @Test
-    void aSourceThatDoesNotStopToChangeKeepsTheApplication() {
+    void aSourceThatKeepsChangingPreventsTheSwitch() {
         for (int i = 0; i < MigrationWorkflow.MOST_ROUNDS; i++) {
-            migration.reach(Phase.DeltaRestoring);
+            migration.clientFor(Phase.DeltaRestoring);
             write("logs");
-            migration.reach(Phase.Blocking);
+            migration.clientFor(Phase.Blocking);
         }
-        staysAtTheSource("SourceChanges");
+        assertEndsAtTheSource("SourceChanges");
     }
 
     @Test
-    void aSourceThatChangesBeforeTheSwitchKeepsTheApplication() {
-        migration.reach(Phase.Switching);
+    void aLateChangeOfTheSourcePreventsTheSwitch() {
+        migration.clientFor(Phase.Switching);
         write("logs");
-        staysAtTheSource("SourceChanges");
+        assertEndsAtTheSource("SourceChanges");
     }
 
     @Test
-    void onlyABlockThatWasSeenCounts() {
-        migration.reach(Phase.Blocking);
+    void aBlockCountsOnlyAfterItIsReadBack() {
+        migration.clientFor(Phase.Blocking);
         FakeIndex logs = migration.source.indices.get("logs");
         Runnable[] open = new Runnable[1];
         open[0] = () -> {
@@ -478,17 +477,17 @@ class MigrationWorkflowTest {
         assertThat(migration.result()).isEqualTo("Unknown StillWritable");
     }
 
-    /** The rest overwrites what this Migration made, and nothing else. */
+    /** A delta restore overwrites only indices that this Migration created. */
     @ParameterizedTest
     @EnumSource(
             value = Phase.class,
             names = {"Waiting", "Blocking"})
-    void whatIsNewOnTheSourceMustBeNewOnTheTarget(Phase phase) {
-        migration.reach(phase).addIndex("new");
+    void aNewSourceIndexMustNotExistOnTheTarget(Phase phase) {
+        migration.clientFor(phase).addIndex("new");
         migration.target.add(new FakeIndex("new", "theirs", 1, Map.of()));
         migration.foreign.add("new");
-        staysAtTheSource("IndexConflict");
-        CalmMigration free = new CalmMigration(PROCEED).reach(phase);
+        assertEndsAtTheSource("IndexConflict");
+        ControlledMigration free = new ControlledMigration(PROCEED).clientFor(phase);
         free.addIndex("new");
         assertThat(free.run(LONG).result()).isEqualTo("True Switched");
         assertThat(free.target.indices).containsKey("new");
@@ -497,12 +496,12 @@ class MigrationWorkflowTest {
     // ---- the spec and the Service
 
     @Test
-    void aSpecThatCannotBeFollowedChangesNothing() {
-        for (String flaw : List.of(
+    void anInvalidSpecChangesNothing() {
+        for (String invalidSpec : List.of(
                 "rename: {pattern: '(', replacement: x}",
                 "indexSettings: {index.number_of_shards: 3}",
                 "cutover: {move: Proceed, service: {name: search}}")) {
-            CalmMigration refused = new CalmMigration(flaw);
+            ControlledMigration refused = new ControlledMigration(invalidSpec);
             refused.resource = Migrations.between(refused.resource, "http://new.example.org", "http://10.0.0.1:9200");
             refused.run(MINUTE);
             assertThat(refused.result()).isEqualTo("Unknown InvalidSpec");
@@ -512,7 +511,7 @@ class MigrationWorkflowTest {
         }
     }
 
-    private void lead(String host, String owner) {
+    private void setService(String host, String owner) {
         migration.service = Optional.of(new ServiceBuilder()
                 .withNewMetadata()
                 .withName("search")
@@ -526,30 +525,30 @@ class MigrationWorkflowTest {
     }
 
     @Test
-    void theServiceOfSomebodyElseIsLeftAlone() {
-        lead("old.example.org", "another");
+    void aServiceOfAnotherOwnerIsNotChanged() {
+        setService("old.example.org", "another");
         assertThat(migration.run(MINUTE).result()).isEqualTo("Unknown ServiceTaken");
-        lead("new.example.org", "move");
+        setService("new.example.org", "move");
         assertThat(migration.run(MINUTE).result()).isEqualTo("Unknown ServiceTaken");
         assertThat(migration.status().startedAt()).isNull();
-        assertThat(leadsTo()).contains("new.example.org");
-        lead("old.example.org", "move");
-        migration.reach(Phase.Switching);
-        lead("old.example.org", "another");
+        assertThat(serviceHost()).contains("new.example.org");
+        setService("old.example.org", "move");
+        migration.clientFor(Phase.Switching);
+        setService("old.example.org", "another");
         assertThat(migration.run(LONG).result()).isEqualTo("False ServiceTaken");
         assertThat(migration.blocked()).isEmpty();
     }
 
-    /** It may have been added while the Migration waited. */
+    /** The Service may have been added to the spec while the Migration waited. */
     @Test
-    void theServiceLeadsToTheSourceBeforeAnythingIsBlocked() {
-        migration.reach(Phase.Waiting).service = Optional.empty();
-        migration.reach(Phase.CatchUpSnapshotting);
-        assertThat(leadsTo()).contains("old.example.org");
+    void theServicePointsToTheSourceBeforeAnythingIsBlocked() {
+        migration.clientFor(Phase.Waiting).service = Optional.empty();
+        migration.clientFor(Phase.CatchUpSnapshotting);
+        assertThat(serviceHost()).contains("old.example.org");
     }
 
     @Test
-    void whatIsOverStaysSo() {
+    void aFinishedMigrationStaysFinishedUntilARollBack() {
         List<MigrationStatus> written = migration.run(LONG).written;
         int before = written.size();
         migration.run(LONG);

@@ -41,7 +41,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
             trace(what);
         }
     };
-    /** Names of indices of the target that no Migration has made. */
+    /** Names of target indices that no Migration has created. */
     final Set<String> foreign = new TreeSet<>();
 
     final SimulatedChildren children = new SimulatedChildren(this);
@@ -49,7 +49,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
     Optional<Service> service = Optional.empty();
     Optional<String> changing = Optional.empty();
     boolean isSourceDeleted;
-    /** Whether there is a Secret for the source, whether the operator keeps it, and whether somebody has deleted it. */
+    /** Whether the Secret of the source exists, whether the operator keeps it, and whether a user has deleted it. */
     boolean sourceKnown = true;
 
     boolean secretKept;
@@ -58,8 +58,8 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
 
     MigrationWorld(long seed, String... spec) {
         super(new SimulatedOperator(new VirtualClock(), seed), Migrations.migration(spec));
-        operator.slowest = 300;
-        source.snapshotsTake = Duration.ofSeconds(4);
+        operator.maxLatencyMillis = 300;
+        source.snapshotDuration = Duration.ofSeconds(4);
         source.isRecorded = name -> status().blockedIndices().contains(name);
     }
 
@@ -70,18 +70,18 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
         return run(run -> new MigrationWorkflow(run, this, clusters()));
     }
 
-    /** Runs the workflow of a deleted one. */
+    /** Runs the deletion workflow. */
     final boolean delete() {
         return run(run -> new MigrationDeletion(run, this, clusters()));
     }
 
     private TargetClusters clusters() {
-        DataApi old = operator.reach(source);
-        DataApi next = operator.reach(target);
-        return new TargetClusters(site -> site.name().contains("old") ? old : next);
+        DataApi old = operator.clientFor(source);
+        DataApi next = operator.clientFor(target);
+        return new TargetClusters(endpoint -> endpoint.name().contains("old") ? old : next);
     }
 
-    // ---- what can be seen
+    // ---- observable state
 
     final MigrationStatus status() {
         return Optional.ofNullable(resource.getStatus()).orElseGet(MigrationStatus::none);
@@ -155,7 +155,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
                 throw new KubernetesClientException("the Service was changed", 409, null);
             }
             if (new TrafficSwitch(resource).isTaken(service)) {
-                throw new AssertionError("the Service of somebody else is changed");
+                throw new AssertionError("a Service of another owner is changed");
             }
             trace("Service leads to " + next.getSpec().getExternalName());
             next.getMetadata().setResourceVersion(seen + "+");

@@ -15,10 +15,10 @@ import dev.shardwright.snapshot.clusters.ClusterResolver;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
-/** Migrations for tests: from the index names of one cluster outside to another one. */
+/** Creates Migrations between two external clusters. */
 final class Migrations {
-    static final ClusterResolver.Lookup SOURCE = new ClusterResolver.Lookup.Found(site("http://old.example.org"));
-    static final ClusterResolver.Lookup TARGET = new ClusterResolver.Lookup.Found(site("http://new.example.org"));
+    static final ClusterResolver.Lookup SOURCE = new ClusterResolver.Lookup.Found(endpoint("http://old.example.org"));
+    static final ClusterResolver.Lookup TARGET = new ClusterResolver.Lookup.Found(endpoint("http://new.example.org"));
 
     private Migrations() {}
 
@@ -35,7 +35,7 @@ final class Migrations {
                 """ + String.join("\n", fields).indent(2), Migration.class);
     }
 
-    /** The same, between other addresses. */
+    /** A copy with other cluster URLs. */
     static Migration between(Migration migration, String from, String to) {
         return Serialization.unmarshal(
                 Serialization.asYaml(migration)
@@ -44,14 +44,14 @@ final class Migrations {
                 Migration.class);
     }
 
-    /** The same over another place, to a target that sees it its own way; both in YAML. */
-    static Migration over(Migration migration, String place, String target) {
+    /** A copy with another repository and another target, both in YAML. */
+    static Migration withRepositoryAndTarget(Migration migration, String repository, String target) {
         Migration copy = Serialization.clone(migration);
         MigrationSpec spec = migration.getSpec();
         copy.setSpec(new MigrationSpec(
                 spec.source(),
                 Serialization.unmarshal(target, MigrationSide.class),
-                Serialization.unmarshal(place, MigrationRepository.class),
+                Serialization.unmarshal(repository, MigrationRepository.class),
                 spec.indices(),
                 spec.rename(),
                 spec.indexSettings(),
@@ -68,14 +68,14 @@ final class Migrations {
         return copy;
     }
 
-    /** The same, once the user has decided. */
-    static Migration moving(Migration migration, Cutover.Move move) {
+    /** A copy with another spec.cutover.move. */
+    static Migration withMove(Migration migration, Cutover.Move move) {
         Cutover cutover = migration.getSpec().cutover();
         return with(migration, new Cutover(move, cutover.service(), cutover.aliases(), cutover.maxBlockSeconds()));
     }
 
-    /** The same, once the user allows writes to be blocked for so long. */
-    static Migration allowing(Migration migration, int seconds) {
+    /** A copy with another spec.cutover.maxBlockSeconds. */
+    static Migration withMaxBlockSeconds(Migration migration, int seconds) {
         Cutover cutover = migration.getSpec().cutover();
         return with(migration, new Cutover(cutover.move(), cutover.service(), cutover.aliases(), seconds));
     }
@@ -96,7 +96,7 @@ final class Migrations {
         return copy;
     }
 
-    private static ClusterEndpoint site(String url) {
+    private static ClusterEndpoint endpoint(String url) {
         return new ClusterEndpoint(url, Target.outside(BaseUrl.of(url), new Authentication.None(), new Trust.Public()));
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** The Snapshots, Restores and repositories of a Migration, and what the operator does for them. */
+/** Simulates the Snapshots, Restores and repositories of a Migration, and their reconcilers. */
 final class SimulatedChildren {
     final Map<String, SnapshotRepository> repositories = new HashMap<>();
     final Map<String, Snapshot> snapshots = new HashMap<>();
@@ -31,21 +31,21 @@ final class SimulatedChildren {
     private final MigrationWorld world;
     /** Whether some of them fail. */
     boolean failing;
-    /** How some of them end, by kind and name. */
+    /** Fixed results, by kind and name of the resource. */
     final Map<String, String> results = new HashMap<>();
     /** How long a restore takes, in milliseconds. */
     int fastest = 100;
 
-    int slowest = 20_000;
+    int maxLatencyMillis = 20_000;
 
     SimulatedChildren(MigrationWorld world) {
         this.world = world;
     }
 
-    /** Makes a part that is not there; like the API server, it takes no second one of a name. */
-    void make(HasMetadata part) {
-        String name = part.getMetadata().getName();
-        switch (part) {
+    /** Creates a child resource, unless one of this kind and name exists. */
+    void make(HasMetadata child) {
+        String name = child.getMetadata().getName();
+        switch (child) {
             case SnapshotRepository repository -> {
                 if (repositories.putIfAbsent(name, repository) == null) {
                     soon(20_000, () -> repositories.computeIfPresent(name, (n, r) -> ready(r)));
@@ -58,10 +58,10 @@ final class SimulatedChildren {
             }
             case Restore restore -> {
                 if (restores.putIfAbsent(name, restore) == null) {
-                    world.clock.after(fastest + chance().nextInt(slowest), () -> copy(restore));
+                    world.clock.after(fastest + random().nextInt(maxLatencyMillis), () -> copy(restore));
                 }
             }
-            default -> throw new AssertionError("nobody makes a " + part.getKind());
+            default -> throw new AssertionError("unexpected kind " + child.getKind());
         }
     }
 
@@ -77,23 +77,23 @@ final class SimulatedChildren {
         return Optional.ofNullable((T) all.get(like.getMetadata().getName()));
     }
 
-    private Random chance() {
-        return world.operator.chance;
+    private Random random() {
+        return world.operator.random;
     }
 
     private void soon(int millis, Runnable what) {
-        world.clock.after(100 + chance().nextInt(millis), what);
+        world.clock.after(100 + random().nextInt(millis), what);
     }
 
-    private boolean isThere(HasMetadata part) {
-        return part == snapshots.get(part.getMetadata().getName())
-                || part == restores.get(part.getMetadata().getName());
+    private boolean exists(HasMetadata child) {
+        return child == snapshots.get(child.getMetadata().getName())
+                || child == restores.get(child.getMetadata().getName());
     }
 
     // ---- snapshots
 
     private void count(Snapshot snapshot) {
-        if (!isThere(snapshot)) {
+        if (!exists(snapshot)) {
             return;
         }
         Map<String, IndexCount> before = new TreeMap<>();
@@ -101,7 +101,8 @@ final class SimulatedChildren {
                 .indices
                 .values()
                 .forEach(i -> before.put(
-                        i.name, i.open ? IndexCount.before(1, tally(i)) : IndexCount.uncounted("it is closed")));
+                        i.name,
+                        i.open ? IndexCount.before(1, documentCount(i)) : IndexCount.uncounted("it is closed")));
         world.source.take(
                 snapshot.getMetadata().getName(),
                 new NewSnapshot(List.copyOf(before.keySet()), true, true, false, List.of(), Map.of()));
@@ -109,7 +110,7 @@ final class SimulatedChildren {
     }
 
     private void end(Snapshot snapshot, Map<String, IndexCount> before) {
-        if (!isThere(snapshot)) {
+        if (!exists(snapshot)) {
             return;
         }
         String name = snapshot.getMetadata().getName();
@@ -118,7 +119,9 @@ final class SimulatedChildren {
             FakeIndex now = world.source.indices.get(index);
             after.put(
                     index,
-                    now == null || !now.open ? IndexCount.uncounted("it is gone, or closed") : count.after(tally(now)));
+                    now == null || !now.open
+                            ? IndexCount.uncounted("it is gone, or closed")
+                            : count.after(documentCount(now)));
         });
         boolean partial =
                 world.source.snapshots.get(name).indices.values().stream().anyMatch(i -> i.lacking)
@@ -129,14 +132,14 @@ final class SimulatedChildren {
         world.wake();
     }
 
-    private static DocumentCount tally(FakeIndex index) {
+    private static DocumentCount documentCount(FakeIndex index) {
         return new DocumentCount(index.uuid, index.documents.size(), index.operations);
     }
 
     // ---- restores
 
     private void copy(Restore restore) {
-        if (!isThere(restore)) {
+        if (!exists(restore)) {
             return;
         }
         String name = restore.getMetadata().getName();
@@ -149,7 +152,8 @@ final class SimulatedChildren {
         } else {
             taken.indices.keySet().stream()
                     .filter(world.foreign::contains)
-                    .forEach(index -> world.source.wrongs.add("index " + index + " of another client was overwritten"));
+                    .forEach(index ->
+                            world.source.violations.add("index " + index + " of another client was overwritten"));
             taken.indices.values().forEach(i -> world.target.add(i.copy(i.name, i.uuid)));
             restores.put(name, compared(restore, Optional.ofNullable(counts.get(name))));
         }
@@ -165,17 +169,17 @@ final class SimulatedChildren {
             return ended(restore, result.equals("NotVerified"), result);
         }
         if (fails()) {
-            boolean compared = chance().nextBoolean();
+            boolean compared = random().nextBoolean();
             return compared ? ended(restore, false, "CountMismatch") : ended(restore, true, "NotVerified");
         }
         return ended(restore, true, "Verified");
     }
 
     private boolean fails() {
-        return failing && chance().nextInt(8) == 0;
+        return failing && random().nextInt(8) == 0;
     }
 
-    // ---- what they say
+    // ---- statuses
 
     private SnapshotRepository ready(SnapshotRepository repository) {
         world.wake();

@@ -24,7 +24,7 @@ final class SourceCluster extends FakeElasticsearch {
     /** The documents of an index when its writes were counted. */
     record Counted(Instant at, Map<String, Document> documents) {}
 
-    final List<String> wrongs = new ArrayList<>();
+    final List<String> violations = new ArrayList<>();
     /** Indices that another client has blocked, and when. */
     final Map<FakeIndex, Instant> blockedByOthers = new HashMap<>();
     /** The last count of each index. */
@@ -85,7 +85,7 @@ final class SourceCluster extends FakeElasticsearch {
     @Override
     public Reply<Outcome<WriteBlock>> blockWrites(String name) {
         if (!isRecorded.test(name)) {
-            wrongs.add("index " + name + " was blocked, and the status does not say so");
+            violations.add("index " + name + " was blocked, and the status does not record it");
         }
         return super.blockWrites(name);
     }
@@ -93,7 +93,7 @@ final class SourceCluster extends FakeElasticsearch {
     @Override
     public Reply<Outcome<Done>> allowWrites(String name) {
         Optional.ofNullable(blockedByOthers.get(indices.get(name)))
-                .ifPresent(at -> wrongs.add("index " + name + " was unblocked, which others blocked at " + at));
+                .ifPresent(at -> violations.add("index " + name + " was unblocked, which others blocked at " + at));
         return super.allowWrites(name);
     }
 }

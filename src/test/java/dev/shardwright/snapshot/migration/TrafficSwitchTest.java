@@ -13,28 +13,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TrafficSwitchTest {
     private static final Migration MOVE = Migrations.migration("cutover: {service: {name: search}}");
-    private final TrafficSwitch front = new TrafficSwitch(MOVE);
+    private final TrafficSwitch trafficSwitch = new TrafficSwitch(MOVE);
 
     @Test
-    void leadsToOneSideAndBelongsToNobody() {
-        Service service =
-                front.leading(MOVE.getSpec().source(), Optional.empty()).orElseThrow();
+    void theServicePointsToOneSideAndHasNoOwner() {
+        Service service = trafficSwitch
+                .pointingTo(MOVE.getSpec().source(), Optional.empty())
+                .orElseThrow();
         assertThat(service.getSpec().getType()).isEqualTo("ExternalName");
         assertThat(service.getSpec().getExternalName()).isEqualTo("old.example.org");
         assertThat(service.getMetadata().getOwnerReferences()).isEmpty();
-        assertThat(front.isTaken(Optional.of(service))).isFalse();
-        assertThat(front.leadsTo(MOVE.getSpec().source(), Optional.of(service))).isTrue();
-        assertThat(front.leadsTo(MOVE.getSpec().target(), Optional.of(service))).isFalse();
-        assertThat(front.leadsTo(MOVE.getSpec().source(), Optional.empty())).isFalse();
-        assertThat(front.leading(MOVE.getSpec().source(), Optional.of(service))).isEmpty();
-        assertThat(front.leading(MOVE.getSpec().target(), Optional.of(service))
+        assertThat(trafficSwitch.isTaken(Optional.of(service))).isFalse();
+        assertThat(trafficSwitch.pointsTo(MOVE.getSpec().source(), Optional.of(service)))
+                .isTrue();
+        assertThat(trafficSwitch.pointsTo(MOVE.getSpec().target(), Optional.of(service)))
+                .isFalse();
+        assertThat(trafficSwitch.pointsTo(MOVE.getSpec().source(), Optional.empty()))
+                .isFalse();
+        assertThat(trafficSwitch.pointingTo(MOVE.getSpec().source(), Optional.of(service)))
+                .isEmpty();
+        assertThat(trafficSwitch
+                        .pointingTo(MOVE.getSpec().target(), Optional.of(service))
                         .orElseThrow()
                         .getSpec()
                         .getExternalName())
                 .isEqualTo("new.example.org");
     }
 
-    /** It has no owner, so a tool would delete it with its label, and the application would lose its address. */
+    /**
+     * The Service has no owner. A tool that tracks its label would delete it, and the application would lose its
+     * address.
+     */
     @Test
     void hasTheLabelsOfTheMigrationWithoutThoseThatToolsTrack() {
         Migration labelled = Migrations.migration("cutover: {service: {name: search}}");
@@ -45,7 +54,7 @@ class TrafficSwitchTest {
                         "argocd.argoproj.io/instance", "shop",
                         "kapp.k14s.io/app", "1"));
         assertThat(new TrafficSwitch(labelled)
-                        .leading(labelled.getSpec().source(), Optional.empty())
+                        .pointingTo(labelled.getSpec().source(), Optional.empty())
                         .orElseThrow()
                         .getMetadata()
                         .getLabels())
@@ -53,25 +62,27 @@ class TrafficSwitchTest {
     }
 
     @Test
-    void anotherTypeLeadsNowhere() {
-        Service service = new ServiceBuilder(
-                        front.leading(MOVE.getSpec().source(), Optional.empty()).orElseThrow())
+    void aServiceOfAnotherTypePointsToNoSide() {
+        Service service = new ServiceBuilder(trafficSwitch
+                        .pointingTo(MOVE.getSpec().source(), Optional.empty())
+                        .orElseThrow())
                 .editSpec()
                 .withType("ClusterIP")
                 .endSpec()
                 .build();
-        assertThat(front.leadsTo(MOVE.getSpec().source(), Optional.of(service))).isFalse();
+        assertThat(trafficSwitch.pointsTo(MOVE.getSpec().source(), Optional.of(service)))
+                .isFalse();
     }
 
     @Test
-    void withoutALabelOfOursItIsTaken() {
+    void aServiceWithoutTheMigrationLabelIsTaken() {
         Service bare = new ServiceBuilder()
                 .withNewMetadata()
                 .withName("search")
                 .endMetadata()
                 .build();
-        assertThat(front.isTaken(Optional.of(bare))).isTrue();
-        assertThat(front.isTaken(Optional.empty())).isFalse();
+        assertThat(trafficSwitch.isTaken(Optional.of(bare))).isTrue();
+        assertThat(trafficSwitch.isTaken(Optional.empty())).isFalse();
     }
 
     @ParameterizedTest
@@ -83,21 +94,21 @@ class TrafficSwitchTest {
         "ftp://old.example.org, http://new.example.org, spec.source.external.url",
         "http://a.example.org:9200, http://A.example.org:9201, both have the host a.example.org",
     })
-    void anAddressMustBeANameThatTellsTheSidesApart(String from, String to, String flaw) {
+    void theHostsMustBeTwoDifferentDnsNames(String from, String to, String problem) {
         Optional<String> found = new TrafficSwitch(Migrations.between(MOVE, from, to)).problem();
-        if (flaw.isEmpty()) {
+        if (problem.isEmpty()) {
             assertThat(found).isEmpty();
         } else {
-            assertThat(found).get().asString().contains(flaw);
+            assertThat(found).get().asString().contains(problem);
         }
     }
 
-    /** Kubernetes refuses others. */
+    /** Kubernetes refuses hosts with upper case letters. */
     @Test
     void hostsAreInLowerCase() {
-        Migration loud = Migrations.between(MOVE, "http://Old.Example.ORG:9200", "http://new.example.org");
-        assertThat(new TrafficSwitch(loud)
-                        .leading(loud.getSpec().source(), Optional.empty())
+        Migration mixedCase = Migrations.between(MOVE, "http://Old.Example.ORG:9200", "http://new.example.org");
+        assertThat(new TrafficSwitch(mixedCase)
+                        .pointingTo(mixedCase.getSpec().source(), Optional.empty())
                         .orElseThrow()
                         .getSpec()
                         .getExternalName())
@@ -105,8 +116,8 @@ class TrafficSwitchTest {
     }
 
     @Test
-    void isWantedOnlyWhereOneIsNamed() {
-        assertThat(front.isWanted()).isTrue();
+    void isWantedOnlyIfTheSpecNamesAService() {
+        assertThat(trafficSwitch.isWanted()).isTrue();
         assertThat(new TrafficSwitch(Migrations.migration("cutover: {}")).isWanted())
                 .isFalse();
         assertThat(new TrafficSwitch(Migrations.migration("indices: []")).problem())

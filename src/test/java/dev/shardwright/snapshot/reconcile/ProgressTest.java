@@ -23,25 +23,25 @@ class ProgressTest {
     @ParameterizedTest(name = "{0} of {1} shards, {2} of {3} bytes: {4} %")
     @CsvSource({
         " 1,  4,   0,   0, 25",
-        " 4,  4,   0,   0, 99", // whole is what the server says is whole
+        " 4,  4,   0,   0, 99", // 100 only when the server reports the end
         " 0,  0,   0,   0,  0",
         " 1,  4,  90, 100, 90",
-        " 1,  4, 120, 100, 99", // the server may add to it while it counts
+        " 1,  4, 120, 100, 99", // the total can still grow while the server counts
         " 1,  4, 4000000000000, 9000000000000, 44",
     })
-    void bytesWeighWhenTheyAreKnown(int shards, int allShards, long bytes, long allBytes, int percent) {
+    void percentUsesBytesWhenTheyAreKnown(int shards, int allShards, long bytes, long allBytes, int percent) {
         assertThat(Progress.percent(new ShardProgress(allShards, shards, 0), new ByteProgress(allBytes, bytes)))
                 .isEqualTo(percent);
     }
 
     @Test
-    void nothingIsKnownOfNothing() {
+    void percentAcceptsMissingProgress() {
         assertThat(Progress.percent(null, null)).isZero();
         assertThat(Progress.percent(new ShardProgress(4, 2, 0), null)).isEqualTo(50);
     }
 
     @Test
-    void timeLeftIsToldOnceItMeansSomething() {
+    void timeLeftIsReportedOnlyAfterEnoughProgress() {
         assertThat(Progress.timeLeft(Duration.ofMinutes(1), 4)).isEmpty();
         assertThat(Progress.timeLeft(Duration.ofMinutes(1), 100)).isEmpty();
         assertThat(Progress.timeLeft(Duration.ofMinutes(1), 25)).contains("180s");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real threads, and a cache of the framework with one resource. */
+/** Uses real threads, and a fake informer cache with one resource. */
 @Timeout(20)
 class WorkflowsTest {
     private static final class Idle implements Reconciler<Restore> {
@@ -78,7 +78,7 @@ class WorkflowsTest {
             new Controller<>(new Idle(), new BaseConfigurationService().getConfigurationFor(new Idle()), client),
             restore);
 
-    @SuppressWarnings("unchecked") // it is asked for nothing but the event source
+    @SuppressWarnings("unchecked") // only the event source is read from the context
     private final Context<Restore> context = fake(
             Context.class,
             Map.of(

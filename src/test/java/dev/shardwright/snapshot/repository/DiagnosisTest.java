@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DiagnosisTest {
-    /** As servers say it: Elasticsearch with version 1 of Amazon's library, Elasticsearch 9 and OpenSearch 3 with 2. */
+    /** Real error texts: Elasticsearch with AWS SDK version 1; Elasticsearch 9 and OpenSearch 3 with version 2. */
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(
             delimiter = '|',
@@ -56,7 +56,7 @@ class DiagnosisTest {
                 "AccessDenied | AuthorizationPermissionMismatch | Status code 403, AuthorizationPermissionMismatch",
                 "NotVerified | | [r] something that nobody foresaw",
             })
-    void theReasonIsReadInTheWordsOfTheServer(SnapshotReason reason, String code, String text) {
+    void theReasonIsDerivedFromTheErrorText(SnapshotReason reason, String code, String text) {
         ErrorResponse asCause = new ErrorResponse(
                 500,
                 "repository_verification_exception",
@@ -64,8 +64,8 @@ class DiagnosisTest {
                 List.of("i_o_exception: Unable to upload object [tests-Ab_9xYz0123456789ABC/master.dat]", "x: " + text),
                 List.of());
         ErrorResponse asReason = new ErrorResponse(500, "repository_exception", text, List.of(), List.of());
-        for (ErrorResponse complaint : List.of(asCause, asReason)) {
-            Diagnosis diagnosis = Diagnosis.of(complaint);
+        for (ErrorResponse error : List.of(asCause, asReason)) {
+            Diagnosis diagnosis = Diagnosis.of(error);
             assertThat(diagnosis.reason()).isEqualTo(reason);
             if (code != null) {
                 assertThat(diagnosis.message()).startsWith(code + ": ");
@@ -94,7 +94,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void theSameComplaintIsToldInTheSameWordsEachTime() {
+    void theSameErrorAlwaysGivesTheSameDiagnosis() {
         Diagnosis first = Diagnosis.of(new ErrorResponse(
                 500,
                 "repository_verification_exception",

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The last look before a registration is sent or removed. */
+/** The last check before a registration is sent or removed. */
 class OwnRegistrationsTest {
     private static final RepositoryInfo THEIRS =
             new RepositoryInfo("fs", Optional.empty(), Map.of("location", "/theirs"));
@@ -31,12 +31,12 @@ class OwnRegistrationsTest {
     private final Registration wanted = Registration.of(repo("r").build());
     private final OwnRegistrations own = new OwnRegistrations("uid", List.of()).with(wanted);
     private final List<String> sent = new ArrayList<>();
-    private Reply<Optional<RepositoryInfo>> there = Reply.answer(Optional.empty());
+    private Reply<Optional<RepositoryInfo>> existing = Reply.answer(Optional.empty());
 
     private final class Cluster extends FakeElasticsearch {
         @Override
         public Reply<Optional<RepositoryInfo>> repository(String name) {
-            return there;
+            return existing;
         }
 
         @Override
@@ -52,32 +52,32 @@ class OwnRegistrationsTest {
         }
     }
 
-    private List<String> all() {
+    private List<String> registerAndRemove() {
         own.register(new Cluster(), wanted);
         own.remove(new Cluster(), "r");
         return sent;
     }
 
     @Test
-    void nothingIsThere() {
-        assertThat(all()).containsExactly("put");
+    void aMissingRegistrationIsCreatedAndNotDeleted() {
+        assertThat(registerAndRemove()).containsExactly("put");
     }
 
     @Test
-    void theOwnOneIsThere() {
-        there = Reply.answer(Optional.of(new RepositoryInfo("fs", Optional.of("uuid"), wanted.settings())));
-        assertThat(all()).containsExactly("put", "delete");
+    void anOwnRegistrationIsUpdatedAndDeleted() {
+        existing = Reply.answer(Optional.of(new RepositoryInfo("fs", Optional.of("uuid"), wanted.settings())));
+        assertThat(registerAndRemove()).containsExactly("put", "delete");
     }
 
     @Test
-    void thatOfSomebodyElseIsThere() {
-        there = Reply.answer(Optional.of(THEIRS));
-        assertThat(all()).isEmpty();
+    void aRegistrationOfAnotherClientIsNotChanged() {
+        existing = Reply.answer(Optional.of(THEIRS));
+        assertThat(registerAndRemove()).isEmpty();
     }
 
-    /** The spec has changed often, and has an earlier value again. */
+    /** The spec has changed many times, and has an earlier value again. */
     @Test
-    void theLastOneIsRememberedLongest() {
+    void theMostRecentRegistrationIsKeptLongest() {
         OwnRegistrations many = own;
         for (int i = 1; i < 10; i++) {
             many = many.with(Registration.of(repo("r").called("r" + i).build()));
@@ -88,7 +88,7 @@ class OwnRegistrationsTest {
                 .isTrue();
     }
 
-    /** It recorded only the digest of what it had registered, or had found to be the same. */
+    /** An earlier version recorded only the digest of the registration that it had sent or found to be equal. */
     @ParameterizedTest
     @CsvSource({"s3, true", "fs, false"})
     void statusOfAnEarlierVersionProvesWhatItRegisteredInS3(String type, boolean isOwn) {
@@ -98,19 +98,19 @@ class OwnRegistrationsTest {
         Registration registered = Registration.of(resource);
         resource.setStatus(Serialization.unmarshal(
                 "type: " + type + "\nregistered: '" + registered.digest() + "'", SnapshotRepositoryStatus.class));
-        RepositoryInfo there = new RepositoryInfo(type, Optional.of("uuid"), registered.settings());
+        RepositoryInfo existing = new RepositoryInfo(type, Optional.of("uuid"), registered.settings());
 
         OwnRegistrations earlier = OwnRegistrations.of(resource);
-        assertThat(earlier.include("r", there)).isEqualTo(isOwn);
+        assertThat(earlier.include("r", existing)).isEqualTo(isOwn);
         assertThat(earlier.include("r", THEIRS)).isFalse();
         resource.setStatus(resource.getStatus().withOwnRegistrations(List.of()));
-        assertThat(OwnRegistrations.of(resource).include("r", there)).isFalse();
+        assertThat(OwnRegistrations.of(resource).include("r", existing)).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource(FailureKind.class)
-    void nobodyAnswers(FailureKind problem) {
-        there = Reply.failure(problem, "no.");
-        assertThat(all()).isEmpty();
+    void nothingIsSentIfTheRegistrationCannotBeRead(FailureKind problem) {
+        existing = Reply.failure(problem, "no.");
+        assertThat(registerAndRemove()).isEmpty();
     }
 }

@@ -26,7 +26,7 @@ class RegistrationTest {
     }
 
     @Test
-    void aBucketIsRegisteredWithAllThatIsSaidOfIt() {
+    void aBucketIsRegisteredWithAllItsFields() {
         Registration registration = Registration.of(repo("r.1")
                 .called("archive")
                 .s3(bucket("https://minio:9000", "prod", null, KEYS))
@@ -45,7 +45,7 @@ class RegistrationTest {
                         "readonly", "true"));
     }
 
-    @ParameterizedTest(name = "outside {0}, keys of our own {1}, named {2}: {3}")
+    @ParameterizedTest(name = "external {0}, static keys {1}, client {2}: {3}")
     @CsvSource({
         "false, true,  ,     r_1",
         "false, true,  mine, mine",
@@ -53,7 +53,7 @@ class RegistrationTest {
         "true,  true,  ,     default",
         "true,  true,  mine, mine",
     })
-    void keysOfOurOwnGoUnderANameOfTheirOwn(boolean outside, boolean keys, String named, String client) {
+    void staticKeysGetTheirOwnClientName(boolean outside, boolean keys, String named, String client) {
         assertThat(Registration.of(repo("r.1")
                                 .outside(outside)
                                 .s3(bucket(null, null, named, keys ? KEYS : null))
@@ -63,7 +63,7 @@ class RegistrationTest {
     }
 
     @Test
-    void aRoleIsPassedOnByServicesOutsideAlone() {
+    void theRoleIsSentOnlyToExternalClusters() {
         assertThat(Registration.of(repo("r")
                                 .outside(true)
                                 .s3(bucket(null, null, null, ROLE))
@@ -87,7 +87,7 @@ class RegistrationTest {
                 "role_arn",
                 "readonly"
             })
-    void settingWithAFieldIsRefused(String key) {
+    void aSettingThatHasItsOwnSpecFieldIsRefused(String key) {
         Repositories s3 = repo("r").s3(bucket(null, null, null, null));
         assertThat(Registration.problem(s3.settings(Map.of(key, "x")).build()).orElseThrow())
                 .contains("spec.settings: " + key);
@@ -99,7 +99,7 @@ class RegistrationTest {
     }
 
     @Test
-    void theDigestTellsWhatIsAskedForAndNotItsOrder() {
+    void theDigestDependsOnTheSettingsButNotOnTheirOrder() {
         Registration one =
                 Registration.of(repo("r").settings(Map.of("a", "1", "b", "2")).build());
         Registration same =
@@ -119,7 +119,8 @@ class RegistrationTest {
         "fs, /other, ,     false",
         "s3, /snap,  ,     false",
     })
-    void onlyWhoWritesToTheSamePlaceMayGoOnWithIt(String type, String location, String readonly, boolean same) {
+    void writesThereTooRequiresAWritableRegistrationOfTheSameLocation(
+            String type, String location, String readonly, boolean same) {
         Map<String, String> settings = readonly == null
                 ? Map.of("location", location, "more", "x")
                 : Map.of("location", location, "readonly", readonly);

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.Map;
 
-/** SnapshotRepositories for tests; each change gives another one. */
+/** Builds SnapshotRepositories for tests. Each setter returns a copy. */
 record Repositories(
         String namespace,
         String name,
@@ -61,7 +61,7 @@ record Repositories(
         return new S3Location("backups", "eu-west-1", endpoint, path, true, client, credentials);
     }
 
-    /** On an external cluster, as it is registered there. */
+    /** A repository that uses an existing registration on an external cluster. */
     static SnapshotRepository existing(String name) {
         SnapshotRepository resource = repo(name).outside(true).build();
         SnapshotRepositorySpec spec = resource.getSpec();

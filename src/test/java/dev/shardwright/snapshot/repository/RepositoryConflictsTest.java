@@ -38,7 +38,7 @@ class RepositoryConflictsTest {
         ",                                 https://minio:9000,            false",
         "https://s3-us-west-2.amazonaws.com, https://s3.dualstack.us-west-2.amazonaws.com, true",
     })
-    void theSameBucketIsTheSamePlace(String mine, String other, boolean same) {
+    void theSameBucketIsTheSameLocation(String mine, String other, boolean same) {
         SnapshotRepository older = verified(repo("other").in("else").age(60).s3(bucket(other, "p", null, null)));
         assertThat(RepositoryConflicts.other(in(mine, "p").build(), List.of(older))
                         .isPresent())
@@ -48,7 +48,7 @@ class RepositoryConflictsTest {
     }
 
     @Test
-    void theOlderOneGoesOn() {
+    void theOlderRepositoryHasPriority() {
         SnapshotRepository older = verified(repo("a").in("else").age(60).s3(bucket(null, null, null, null)));
         SnapshotRepository mine = in(null, null).build();
         assertThat(RepositoryConflicts.other(mine, List.of(mine, older)).orElseThrow())
@@ -56,9 +56,9 @@ class RepositoryConflictsTest {
         assertThat(RepositoryConflicts.other(older, List.of(mine, older))).isEmpty();
     }
 
-    /** Anybody may write the bucket or the address of others into a resource of their own namespace. */
+    /** Any user can put the bucket or address of another team into a resource in their own namespace. */
     @Test
-    void whatAnotherNamespaceOnlyClaimsKeepsNobodyFromWriting() {
+    void anUnverifiedRepositoryOfAnotherNamespaceIsNotAConflict() {
         Repositories claim =
                 repo("a").in("else").outside(true).called("mine").age(60).s3(bucket(null, null, null, null));
         SnapshotRepository mine = in(null, null).outside(true).build();
@@ -78,19 +78,19 @@ class RepositoryConflictsTest {
     }
 
     @Test
-    void whoOnlyReadsOrGoesIsNoWriter() {
+    void aReadOnlyOrTerminatingRepositoryIsNotAWriter() {
         Repositories older = repo("a").age(60).s3(bucket(null, null, null, null));
         assertThat(RepositoryConflicts.other(
                         in(null, null).build(), List.of(older.readOnly(true).build())))
                 .isEmpty();
-        SnapshotRepository going = older.build();
-        going.getMetadata().setDeletionTimestamp("2026-05-01T12:00:00Z");
-        assertThat(RepositoryConflicts.other(in(null, null).build(), List.of(going)))
+        SnapshotRepository terminating = older.build();
+        terminating.getMetadata().setDeletionTimestamp("2026-05-01T12:00:00Z");
+        assertThat(RepositoryConflicts.other(in(null, null).build(), List.of(terminating)))
                 .isEmpty();
     }
 
     @Test
-    void ofSeveralTheSameOneIsToldEachTime() {
+    void theReportedConflictDoesNotDependOnTheListOrder() {
         SnapshotRepository a =
                 repo("a").age(60).s3(bucket(null, null, null, null)).build();
         SnapshotRepository b =
@@ -100,7 +100,7 @@ class RepositoryConflictsTest {
                 .isEqualTo(RepositoryConflicts.other(mine, List.of(b, a)));
     }
 
-    @ParameterizedTest(name = "outside {0}, namespace {1}, called {2}: {3}")
+    @ParameterizedTest(name = "external {0}, namespace {1}, name {2}: {3}")
     @CsvSource({
         "false, ns,   ,      false",
         "false, ns,   mine,  true",
@@ -109,7 +109,7 @@ class RepositoryConflictsTest {
         "true,  else, mine,  true",
         "true,  else, other, false",
     })
-    void oneNameOnOneClusterIsOfTheOlderOne(boolean outside, String namespace, String called, boolean taken) {
+    void theOlderRepositoryKeepsTheNameOnACluster(boolean outside, String namespace, String called, boolean taken) {
         SnapshotRepository mine = repo("mine").outside(outside).build();
         SnapshotRepository older = verified(
                 repo("older").in(namespace).outside(outside).called(called).age(60));
@@ -124,7 +124,7 @@ class RepositoryConflictsTest {
     }
 
     @Test
-    void aSnapshotOfAnotherClusterTellsOfAnotherWriter() {
+    void aSnapshotOfAnotherClusterIndicatesASecondWriter() {
         assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of())), "me"))
                 .isEmpty();
         assertThat(RepositoryConflicts.snapshotOfOtherCluster(

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RepositoryWorkflowTest {
-    private static final Duration LASTS = RepositoryWorkflow.LASTS;
+    private static final Duration VALIDITY = RepositoryWorkflow.VERIFICATION_PERIOD;
     private static final Duration RETRY = Duration.ofSeconds(30);
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration SHORT_RETRY = Duration.ofSeconds(10);
 
     private RepositoryWorld world = new RepositoryWorld(repo("r"));
 
@@ -46,8 +46,8 @@ class RepositoryWorkflowTest {
     }
 
     private void ready() {
-        world.pass();
-        assertReady("True", "Verified", LASTS);
+        world.reconcile();
+        assertReady("True", "Verified", VALIDITY);
     }
 
     @Test
@@ -66,7 +66,7 @@ class RepositoryWorkflowTest {
     @DisplayName("F5 automatic snapshots: the repository of a domain is used as it is registered, and never changed")
     void anExistingRepositoryIsOnlyUsed() {
         world.resource = Repositories.existing("r");
-        world.pass();
+        world.reconcile();
         assertReady("False", "RegistrationMissing", RETRY);
         world.registered.put("r", new RepositoryInfo("s3", Optional.empty(), Map.of("readonly", "true")));
         ready();
@@ -76,10 +76,10 @@ class RepositoryWorkflowTest {
     }
 
     @Test
-    void withNothingToDoNothingIsAskedOrWritten() {
+    void withNothingToDoNoRequestIsSentAndNoStatusIsWritten() {
         ready();
         world.written.clear();
-        world.passAfter(Duration.ofSeconds(599));
+        world.reconcileAfter(Duration.ofSeconds(599));
         assertThat(world.requests).isEmpty();
         assertThat(world.written).isEmpty();
         assertThat(world.pause).isEqualTo(Duration.ofSeconds(1));
@@ -87,28 +87,28 @@ class RepositoryWorkflowTest {
 
     @ParameterizedTest
     @EnumSource(FailureKind.class)
-    void silentClusterIsAskedAgainSoonAndTheReasonIsTold(FailureKind problem) {
+    void failedRequestIsRetriedSoonAndTheReasonIsReported(FailureKind problem) {
         world.silent = "repository";
         world.problem = problem;
-        world.pass();
-        assertReady("Unknown", TargetCluster.reason(problem).name(), SILENCE);
+        world.reconcile();
+        assertReady("Unknown", TargetCluster.reason(problem).name(), SHORT_RETRY);
         assertThat(world.changes()).isEmpty();
     }
 
     /** Each write would also reconcile everything that uses the repository. */
     @ParameterizedTest
     @ValueSource(strings = {"repository", "newestSnapshots", "verifyRepository", "a node"})
-    void whatItWaitsForIsWrittenOnce(String missing) {
+    void waitingStatusIsWrittenOnce(String missing) {
         world.silent = missing;
-        world.able = missing.equals("a node") ? Set.of("es-1") : null;
-        world.pass();
+        world.verifyingNodes = missing.equals("a node") ? Set.of("es-1") : null;
+        world.reconcile();
         assertThat(world.ready().getStatus()).isEqualTo("Unknown");
         world.written.clear();
-        world.passAfter(SILENCE);
+        world.reconcileAfter(SHORT_RETRY);
         assertThat(world.requests).isNotEmpty();
         assertThat(world.written).isEmpty();
         world.silent = "";
-        world.able = null;
+        world.verifyingNodes = null;
         ready();
     }
 
@@ -119,25 +119,25 @@ class RepositoryWorkflowTest {
         "putRepository, putReadOnly putRepository",
         "verifyRepository, putReadOnly putRepository"
     })
-    void requestWithoutAnswerIsNeverTakenForASuccess(String request, String changes) {
+    void requestWithoutAnswerNeverCountsAsSuccess(String request, String changes) {
         world.silent = request;
-        world.pass();
-        assertReady("Unknown", "Unreachable", SILENCE);
+        world.reconcile();
+        assertReady("Unknown", "Unreachable", SHORT_RETRY);
         assertThat(String.join(" ", world.changes())).isEqualTo(changes);
         world.silent = "";
         world.refused = request;
         world.registered.clear();
-        world.pass();
+        world.reconcile();
         assertReady("False", "NotVerified", RETRY);
         assertThat(String.join(" ", world.changes())).isEqualTo(changes);
         world.written.clear();
-        world.pass();
-        assertThat(world.written).as("told in the same words").isEmpty();
+        world.reconcile();
+        assertThat(world.written).as("the status does not change").isEmpty();
         world.refused = "";
         ready();
     }
 
-    /** The first repository with keys restarts all nodes. Before this, no node knows its client. */
+    /** The first repository with keys restarts all nodes. Before the restart, no node has its S3 client. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "Unknown s3 client name [r],    Unknown, ClusterChanging,",
@@ -148,8 +148,8 @@ class RepositoryWorkflowTest {
         world.refused = "putReadOnly";
         world.refusal = refusal;
         world.changing = Optional.of("nodes will be restarted or removed: es-1");
-        world.pass();
-        assertReady(status, reason, status.equals("False") ? RETRY : SILENCE);
+        world.reconcile();
+        assertReady(status, reason, status.equals("False") ? RETRY : SHORT_RETRY);
         if (reason.equals("BucketMissing")) {
             assertThat(world.ready().getMessage()).doesNotContain("restart");
         } else {
@@ -158,34 +158,34 @@ class RepositoryWorkflowTest {
                     .contains(cause == null ? "" : cause);
         }
         world.changing = Optional.empty();
-        world.pass();
+        world.reconcile();
         assertThat(world.ready().getStatus()).isEqualTo("False");
         assertThat(world.ready().getMessage()).doesNotContain("ElasticCluster es");
     }
 
     @ParameterizedTest
     @CsvSource({"'', ': es-1, es-2'", "es-1, ': es-2'", "'es-3,es-1', ': es-2'"})
-    void everyNodeMustVerify(String able, String words) {
-        world.able = able.isEmpty() ? Set.of() : Set.of(able.split(","));
-        world.pass();
-        assertReady("Unknown", "NotVerifiedByAllNodes", SILENCE);
+    void everyNodeMustVerify(String verifyingNodes, String words) {
+        world.verifyingNodes = verifyingNodes.isEmpty() ? Set.of() : Set.of(verifyingNodes.split(","));
+        world.reconcile();
+        assertReady("Unknown", "NotVerifiedByAllNodes", SHORT_RETRY);
         assertThat(world.ready().getMessage()).contains(words);
     }
 
     @Test
-    void verificationByNoNodeIsNone() {
+    void verificationByZeroNodesDoesNotCount() {
         world.members = Set.of();
-        world.pass();
-        assertReady("Unknown", "NotVerifiedByAllNodes", SILENCE);
+        world.reconcile();
+        assertReady("Unknown", "NotVerifiedByAllNodes", SHORT_RETRY);
     }
 
     @Test
-    void verificationOfAnotherRegistrationIsNone() {
-        world.meanwhile = () -> world.registered.remove("r");
-        world.pass();
-        assertReady("Unknown", "NotRegistered", SILENCE);
-        world.meanwhile = () -> world.registered.put("r", folder("/else"));
-        world.pass();
+    void verificationOfAnotherRegistrationDoesNotCount() {
+        world.duringVerification = () -> world.registered.remove("r");
+        world.reconcile();
+        assertReady("Unknown", "NotRegistered", SHORT_RETRY);
+        world.duringVerification = () -> world.registered.put("r", folder("/else"));
+        world.reconcile();
         assertReady("False", "NameTaken", RETRY);
     }
 
@@ -193,43 +193,43 @@ class RepositoryWorkflowTest {
     void verificationIsRepeatedAfterTenMinutesAndTheEarlierResultStaysMeanwhile() {
         ready();
         world.written.clear();
-        world.passAfter(LASTS);
-        assertReady("True", "Verified", LASTS);
+        world.reconcileAfter(VALIDITY);
+        assertReady("True", "Verified", VALIDITY);
         assertThat(world.requests).contains("verifyRepository").doesNotContain("putRepository");
         assertThat(world.written).as("only the new time").hasSize(1);
     }
 
     @Test
-    void anExpiredResultIsNone() {
+    void anExpiredVerificationDoesNotCount() {
         ready();
         world.silent = "repository";
-        world.passAfter(LASTS);
-        assertReady("Unknown", "Unreachable", SILENCE);
+        world.reconcileAfter(VALIDITY);
+        assertReady("Unknown", "Unreachable", SHORT_RETRY);
     }
 
     @Test
-    void operatorThatHasStartedAsksOnlyForTheRegistration() {
+    void restartedOperatorOnlyReadsTheRegistration() {
         ready();
         world.restartOperator();
         world.written.clear();
         Set<String> members = world.members;
         world.members = Set.of(); // not known yet
-        world.passAfter(Duration.ofMinutes(1));
+        world.reconcileAfter(Duration.ofMinutes(1));
         assertReady("True", "Verified", Duration.ofMinutes(9));
         assertThat(world.requests).containsExactly("repository");
         assertThat(world.written).isEmpty();
         world.members = members;
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).isEmpty();
     }
 
     /** The cluster was created again in the meantime, for example. */
     @Test
-    void registrationThatIsGoneAfterARestartIsMadeAndVerified() {
+    void registrationThatIsMissingAfterARestartIsCreatedAndVerified() {
         ready();
         world.restartOperator();
         world.registered.clear();
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).contains("putRepository", "verifyRepository");
     }
 
@@ -248,15 +248,15 @@ class RepositoryWorkflowTest {
     void newNodeMustVerifyAndALostOneChangesNothing() {
         ready();
         world.members.add("es-3");
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).contains("verifyRepository");
         assertThat(world.resource.getStatus().verifiedNodes()).isEqualTo(3);
         world.members.remove("es-1");
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).isEmpty();
         world.members.remove("es-2");
         world.members.add("es-4");
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).as("as many as before, but another one").contains("verifyRepository");
     }
 
@@ -278,12 +278,12 @@ class RepositoryWorkflowTest {
         if (whileTheOperatorIsDown) {
             world.restartOperator();
         }
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).contains("verifyRepository");
-        world.pass();
+        world.reconcile();
         assertThat(world.requests).isEmpty();
         world.credentials.get().setData(Map.of("access_key", "YQ=="));
-        world.pass();
+        world.reconcile();
         assertReady("False", "SecretMissing", RETRY);
         assertThat(world.ready().getMessage())
                 .isEqualTo("s3.credentials.secretName: Secret k needs the keys access_key and secret_key, both with a"
@@ -309,21 +309,23 @@ class RepositoryWorkflowTest {
     }
 
     @Test
-    void registrationThatDoesNotStayIsNotRepeatedWithoutEnd() {
+    void registrationThatTheServerDoesNotStoreIsNotRepeatedForever() {
         world.server = sent -> folder("/snap/else");
-        world.pass();
+        world.reconcile();
         assertReady("False", "NameTaken", RETRY);
         world = new RepositoryWorld(repo("r").settings(Map.of("compress", "true")));
         world.server = sent -> new RepositoryInfo(
                 "fs", Optional.empty(), Map.of("location", "/snap", "readonly", "true", "compress", "true"));
-        world.pass();
+        world.reconcile();
         assertReady("False", "NotRegistered", RETRY);
         world.written.clear();
-        world.pass();
-        assertThat(world.written).as("told while it is tried again").isEmpty();
+        world.reconcile();
+        assertThat(world.written)
+                .as("the status does not change during retries")
+                .isEmpty();
     }
 
-    /** What another client has registered under the name; the resource wants to use the directory /snap. */
+    /** The rows are registrations of another client under the same name. The resource wants the directory /snap. */
     @ParameterizedTest(name = "{0} {1} {2}, wanted read-only: {3}: {4}")
     @CsvSource({
         "fs, /snap, '',              false, used",
@@ -335,7 +337,7 @@ class RepositoryWorkflowTest {
         "fs, /else, '',              false, NameTaken",
         "url, /snap, '',             false, NameTaken",
     })
-    void registrationOfOthersIsUsedOrLeftAlone(
+    void registrationOfAnotherClientIsUsedOrRefusedButNeverChanged(
             String type, String location, String setting, boolean readOnly, String expected) {
         world = new RepositoryWorld(repo("r").readOnly(readOnly));
         Map<String, String> settings = new HashMap<>(Map.of("location", location));
@@ -345,11 +347,11 @@ class RepositoryWorkflowTest {
         }
         RepositoryInfo theirs = new RepositoryInfo(type, Optional.of("uuid"), settings);
         world.registered.put("r", theirs);
-        world.pass();
+        world.reconcile();
         if (expected.equals("NameTaken")) {
             assertReady("False", "NameTaken", RETRY);
         } else {
-            assertReady("True", "Verified", LASTS);
+            assertReady("True", "Verified", VALIDITY);
             assertThat(world.ready().getMessage()).contains("does not change or remove it");
         }
         assertThat(world.changes()).isEmpty();
@@ -358,15 +360,15 @@ class RepositoryWorkflowTest {
     }
 
     @Test
-    void whatOthersPutInPlaceOfTheOwnRegistrationIsLeftAlone() {
+    void registrationThatAnotherClientReplacedIsNotChanged() {
         ready();
         world.registered.put("r", folder("/else"));
-        world.passAfter(LASTS);
+        world.reconcileAfter(VALIDITY);
         assertReady("False", "NameTaken", RETRY);
         assertThat(world.changes()).isEmpty();
     }
 
-    /** A server that adds or leaves out settings in its answer is not sent the same again and again. */
+    /** The registration is not sent repeatedly to a server that adds or omits settings in its answer. */
     @ParameterizedTest
     @ValueSource(strings = {"adds", "leaves out"})
     void registrationThatTheServerShowsInAnotherFormIsUsed(String what) {
@@ -383,8 +385,8 @@ class RepositoryWorkflowTest {
         };
         ready();
         for (int i = 0; i < 3; i++) {
-            world.passAfter(LASTS);
-            assertReady("True", "Verified", LASTS);
+            world.reconcileAfter(VALIDITY);
+            assertReady("True", "Verified", VALIDITY);
             assertThat(world.changes()).isEmpty();
         }
     }
@@ -394,7 +396,7 @@ class RepositoryWorkflowTest {
         RepositoryInfo theirs =
                 new RepositoryInfo("fs", Optional.of("uuid"), Map.of("location", "/snap", "compress", "true"));
         world.operator.before("newestSnapshots", () -> world.registered.put("r", theirs));
-        world.pass();
+        world.reconcile();
         assertReady("False", "NameTaken", RETRY);
         ready();
         assertThat(world.ready().getMessage()).contains("does not change or remove it");
@@ -420,7 +422,7 @@ class RepositoryWorkflowTest {
         world.spec(repo("r").settings(Map.of("compress", "true")));
         world.resource.getMetadata().setUid("another");
         world.restartOperator();
-        world.pass();
+        world.reconcile();
         assertThat(world.changes()).isEmpty();
         assertThat(world.ready().getMessage()).contains("does not change or remove it");
     }
@@ -429,8 +431,8 @@ class RepositoryWorkflowTest {
     void clusterDoesNotWriteWhereAnotherOneHasWritten() {
         world.cluster.snapshots.put(
                 "s", new FakeSnapshot("s", Map.of(SnapshotMetadata.CLUSTER, "you"), world.instant(), world.instant()));
-        world.pass();
-        assertReady("False", "SecondWriter", LASTS);
+        world.reconcile();
+        assertReady("False", "SecondWriter", VALIDITY);
         assertThat(world.changes()).containsExactly("putReadOnly");
     }
 
@@ -443,7 +445,7 @@ class RepositoryWorkflowTest {
         "site,     ClusterNotFormed",
         "other,    SecondWriter"
     })
-    void withoutWhatItNeedsNothingIsAsked(String what, String reason) {
+    void noRequestIsSentWhileAPreconditionFails(String what, String reason) {
         ready();
         S3Credentials role = new S3Credentials(S3Credentials.Type.WebIdentity, null, "mine");
         switch (what) {
@@ -461,14 +463,15 @@ class RepositoryWorkflowTest {
             case "keys" ->
                 world.spec(repo("r")
                         .s3(bucket(null, null, null, new S3Credentials(S3Credentials.Type.Static, "k", null))));
-            case "site" -> world.site = new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterNotFormed, "not yet");
+            case "site" ->
+                world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterNotFormed, "not yet");
             default -> {
                 world.spec(repo("r").s3(bucket(null, null, null, null)));
                 world.others.add(
                         repo("other").s3(bucket(null, null, null, null)).age(60).build());
             }
         }
-        world.pass();
+        world.reconcile();
         assertReady("False", reason, RETRY);
         assertThat(world.requests).isEmpty();
     }
@@ -490,7 +493,8 @@ class RepositoryWorkflowTest {
         ready();
         world.silent = silent;
         if (silent.isEmpty()) {
-            world.site = new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "it does not exist");
+            world.clusterLookup =
+                    new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "it does not exist");
         }
         assertThat(world.delete()).isTrue();
         assertThat(world.instant()).isEqualTo(Repositories.NOON.plusSeconds(seconds));

@@ -21,14 +21,14 @@ import java.util.function.UnaryOperator;
 
 /** A SnapshotRepository on a cluster with two nodes. A test can change each answer. */
 class RepositoryWorld extends SimulatedRepository {
-    /** What was sent to the cluster since the last pass: the names of the methods. */
+    /** The names of the methods that were called on the cluster since the start of the last reconcile. */
     final List<String> requests = new ArrayList<>();
     /** The registrations by name. */
     final Map<String, RepositoryInfo> registered = cluster.repositories;
-    /** What the server makes of a registration that it is sent. */
+    /** Converts a registration that is sent into the one that the server stores. */
     UnaryOperator<RepositoryInfo> server = info -> info;
     /** The nodes that can use the repository; null: all. */
-    Set<String> able;
+    Set<String> verifyingNodes;
     /** The request that gets no answer. */
     String silent = "";
 
@@ -37,8 +37,8 @@ class RepositoryWorld extends SimulatedRepository {
     String refused = "";
 
     String refusal = "no";
-    /** Happens while the nodes verify. */
-    Runnable meanwhile = () -> {};
+    /** Runs while the nodes verify the repository. */
+    Runnable duringVerification = () -> {};
 
     RepositoryWorld(Repositories repository) {
         this(new Cluster(), repository);
@@ -51,15 +51,15 @@ class RepositoryWorld extends SimulatedRepository {
     }
 
     @Override
-    public void pass() {
+    public void reconcile() {
         requests.clear();
-        super.pass();
+        super.reconcile();
     }
 
-    /** The same after some time. */
-    void passAfter(Duration time) {
+    /** Advances the clock, then reconciles. */
+    void reconcileAfter(Duration time) {
         clock.advance(time);
-        pass();
+        reconcile();
     }
 
     void spec(Repositories other) {
@@ -92,11 +92,11 @@ class RepositoryWorld extends SimulatedRepository {
         public Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
             RepositoryInfo info = new RepositoryInfo(type, Optional.of("uuid"), settings);
             if (!OwnRegistrations.of(world.resource).include(name, info)) {
-                throw new AssertionError("the status does not say yet what is registered: " + settings);
+                throw new AssertionError("the status does not record this registration yet: " + settings);
             }
             return answer(settings.containsKey("readonly") ? "putReadOnly" : "putRepository", () -> {
                 repositories.put(name, world.server.apply(info));
-                return granted(new Done());
+                return accepted(new Done());
             });
         }
 
@@ -112,11 +112,11 @@ class RepositoryWorld extends SimulatedRepository {
 
         @Override
         public Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
-            Set<String> all = world.able == null ? world.members : world.able;
+            Set<String> all = world.verifyingNodes == null ? world.members : world.verifyingNodes;
             List<VerifiedNode> verified =
                     all.stream().map(node -> new VerifiedNode(node, node)).toList();
-            world.meanwhile.run();
-            return answer("verifyRepository", () -> granted(verified));
+            world.duringVerification.run();
+            return answer("verifyRepository", () -> accepted(verified));
         }
     }
 }

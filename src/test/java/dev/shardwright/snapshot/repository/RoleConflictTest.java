@@ -12,17 +12,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RoleConflictTest {
-    private static Repositories asking(String name, S3Credentials.Type type, String role) {
+    private static Repositories withCredentials(String name, S3Credentials.Type type, String role) {
         String secret = type == S3Credentials.Type.Static ? "keys" : null;
         return repo(name).s3(bucket(null, name, null, new S3Credentials(type, secret, role)));
     }
 
     private static Repositories identity(String name, String role) {
-        return asking(name, S3Credentials.Type.WebIdentity, role);
+        return withCredentials(name, S3Credentials.Type.WebIdentity, role);
     }
 
     @Test
-    void theYoungerOneIsToldBothRolesAndTheOlderOneGoesOn() {
+    void theNewerRepositoryReportsBothRolesAndTheOlderHasNoConflict() {
         SnapshotRepository older = identity("a", "arn:1").age(60).build();
         SnapshotRepository mine = identity("mine", "arn:2").build();
 
@@ -36,7 +36,7 @@ class RoleConflictTest {
     }
 
     @Test
-    void aRoleThatTheServiceAccountBringsIsAnotherOne() {
+    void theRoleOfTheServiceAccountCountsAsAnotherRole() {
         SnapshotRepository older = identity("a", null).age(60).build();
         SnapshotRepository mine = identity("mine", "arn:2").build();
 
@@ -55,18 +55,19 @@ class RoleConflictTest {
         "InstanceRole, arn:2, WebIdentity,  arn:1, false",
         "Static,       arn:2, WebIdentity,  arn:1, false",
     })
-    void onlyTwoRolesOfPodsAreOneTooMany(
-            S3Credentials.Type mineIs,
-            String mineAsks,
-            S3Credentials.Type olderIs,
-            String olderAsks,
+    void onlyDifferentWebIdentityRolesConflict(
+            S3Credentials.Type myType,
+            String myRole,
+            S3Credentials.Type olderType,
+            String olderRole,
             boolean conflict) {
-        SnapshotRepository older = asking("a", olderIs, olderAsks).age(60).build();
-        SnapshotRepository mine = asking("mine", mineIs, mineAsks).build();
+        SnapshotRepository older =
+                withCredentials("a", olderType, olderRole).age(60).build();
+        SnapshotRepository mine = withCredentials("mine", myType, myRole).build();
         assertThat(RoleConflict.of(mine, List.of(older, mine)).isPresent()).isEqualTo(conflict);
     }
 
-    @ParameterizedTest(name = "in namespace {0}, outside {1}")
+    @ParameterizedTest(name = "in namespace {0}, external {1}")
     @CsvSource({"else, false", "ns, true"})
     void podsOfAnotherClusterHaveARoleOfTheirOwn(String namespace, boolean outside) {
         SnapshotRepository older =
@@ -76,16 +77,16 @@ class RoleConflictTest {
     }
 
     @Test
-    void whatIsBeingDeletedAsksForNothingAnyMore() {
-        SnapshotRepository going = identity("a", "arn:1").age(60).build();
-        going.getMetadata().setDeletionTimestamp("2026-05-01T12:00:00Z");
+    void aTerminatingRepositoryCausesNoConflict() {
+        SnapshotRepository terminating = identity("a", "arn:1").age(60).build();
+        terminating.getMetadata().setDeletionTimestamp("2026-05-01T12:00:00Z");
         SnapshotRepository mine = identity("mine", "arn:2").build();
-        assertThat(RoleConflict.of(mine, List.of(mine, going))).isEmpty();
+        assertThat(RoleConflict.of(mine, List.of(mine, terminating))).isEmpty();
     }
 
-    /** Applied from one file, two are equally old: the same one must count for the pods and for the message. */
+    /** Two resources from one file can have the same age. The pods and the message must use the same one. */
     @Test
-    void ofTwoMadeInTheSameSecondTheFirstByNameCounts() {
+    void withEqualCreationTimesTheFirstNameHasPriority() {
         SnapshotRepository a = identity("a", "arn:1").build();
         SnapshotRepository b = identity("b", "arn:2").build();
         assertThat(RoleConflict.of(a, List.of(b, a))).isEmpty();

@@ -35,17 +35,17 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     public Set<String> members;
 
     public Optional<Secret> credentials = Optional.empty();
-    /** The pause after the last pass. */
+    /** The requeue delay after the last reconcile. */
     public Duration pause = Duration.ZERO;
 
     Optional<String> changing = Optional.empty();
     Optional<String> uuid = Optional.of(FakeElasticsearch.UUID);
     final List<SnapshotRepository> others = new ArrayList<>();
     final List<String> events = new ArrayList<>();
-    ClusterResolver.Lookup site = FOUND;
+    ClusterResolver.Lookup clusterLookup = FOUND;
 
     private RepositoryWorkflow.Memory memory = new RepositoryWorkflow.Memory();
-    private boolean isPass;
+    private boolean isReconciling;
 
     public SimulatedRepository(SimulatedOperator operator, FakeElasticsearch cluster, SnapshotRepository resource) {
         super(operator, resource);
@@ -54,10 +54,10 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     }
 
     /** Runs the workflow until it waits. */
-    public void pass() {
-        isPass = true;
+    public void reconcile() {
+        isReconciling = true;
         run(run -> new RepositoryWorkflow(run, this, clusters(), memory));
-        isPass = false;
+        isReconciling = false;
     }
 
     final boolean delete() {
@@ -65,16 +65,16 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     }
 
     private TargetClusters clusters() {
-        DataApi connection = operator.reach(cluster);
+        DataApi connection = operator.clientFor(cluster);
         return new TargetClusters(where -> connection);
     }
 
-    /** The operator forgets what is not in the status. */
+    /** Clears the in-memory state, as an operator restart does. */
     public final void restartOperator() {
         memory = new RepositoryWorkflow.Memory();
     }
 
-    /** The settings that the spec wants. */
+    /** The settings that the spec requires. */
     public final Map<String, String> wanted() {
         return Registration.of(resource).settings();
     }
@@ -85,7 +85,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
 
     @Override
     public void sleep(Duration time) {
-        if (isPass) {
+        if (isReconciling) {
             pause = time;
             throw new StoppedException();
         }
@@ -94,7 +94,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
 
     @Override
     public ClusterResolver.Lookup cluster(SnapshotRepository repository) {
-        return site;
+        return clusterLookup;
     }
 
     @Override

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
-/** A cluster with one snapshot. It records every change that a Restore must not make, and which documents were compared. */
+/** A cluster with one snapshot. It records forbidden changes by a Restore, and which documents were compared. */
 class CheckedCluster extends FakeElasticsearch {
     static final String SNAPSHOT = "s";
 
@@ -35,18 +35,18 @@ class CheckedCluster extends FakeElasticsearch {
     final Map<String, FakeIndex> stored =
             addSnapshot(SNAPSHOT, "2026-05-01T11:00:00Z", SnapshotInfo.State.SUCCESS).indices;
 
-    final List<String> wrongs = new ArrayList<>();
+    final List<String> violations = new ArrayList<>();
     /** By name: the indices that can be closed and overwritten, and that are opened again in the end. */
     final Map<String, Identity> replaceable = new HashMap<>();
     /** Indices that a restore of this snapshot has created. */
     final Set<Identity> made = new HashSet<>();
     /** By name: whether the documents that were counted and read last are those of the snapshot. */
-    final Map<String, Boolean> right = new TreeMap<>();
-    /** Whether the status contains what will be changed. */
+    final Map<String, Boolean> matchesSnapshot = new TreeMap<>();
+    /** Whether the status records the planned changes. */
     BooleanSupplier mayChange = () -> true;
 
     int restores;
-    private final Map<String, Identity> listed = new HashMap<>(); // the last time
+    private final Map<String, Identity> listed = new HashMap<>(); // from the last listing
 
     CheckedCluster() {
         repositories.put("r", new RepositoryInfo("fs", Optional.empty(), Map.of()));
@@ -78,7 +78,7 @@ class CheckedCluster extends FakeElasticsearch {
     protected void change(String what) {
         super.change(what);
         if (!mayChange.getAsBoolean()) {
-            wrongs.add(what + ", and the status does not contain it");
+            violations.add(what + ", and the status does not contain it");
         }
     }
 
@@ -90,7 +90,7 @@ class CheckedCluster extends FakeElasticsearch {
     private FakeIndex require(String name, BiPredicate<CheckedCluster, FakeIndex> isAllowed, String what) {
         FakeIndex index = indices.get(name);
         if (index != null && !isAllowed.test(this, index) && isListed(index)) {
-            wrongs.add("index " + name + " of another client was " + what);
+            violations.add("index " + name + " of another client was " + what);
         }
         return index;
     }
@@ -112,13 +112,13 @@ class CheckedCluster extends FakeElasticsearch {
         if (!restored.isEmpty()) {
             restores++;
             if (before.values().stream().anyMatch(this::isMade)) {
-                wrongs.add("a second restore, although there are indices of the first");
+                violations.add("a second restore, although there are indices of the first");
             }
         }
         for (FakeIndex index : restored) {
             FakeIndex old = before.get(index.name);
             if (old != null && !isReplaceable(old) && isListed(old)) {
-                wrongs.add("index " + index.name + " of another client was overwritten");
+                violations.add("index " + index.name + " of another client was overwritten");
             }
             made.add(identity(index));
         }
@@ -149,8 +149,8 @@ class CheckedCluster extends FakeElasticsearch {
         if (reply instanceof Reply.Answer<Outcome<Long>>(Outcome.Accepted<Long>(var documents))) {
             indices.get(name)
                     .source
-                    .ifPresent(
-                            s -> right.put(name, stored.get(s.index()).documents.size() == documents));
+                    .ifPresent(s -> matchesSnapshot.put(
+                            name, stored.get(s.index()).documents.size() == documents));
         }
         return reply;
     }
@@ -158,7 +158,7 @@ class CheckedCluster extends FakeElasticsearch {
     @Override
     public Reply<Outcome<Documents>> documents(String name, List<DocumentKey> keys) {
         Optional.ofNullable(indices.get(name))
-                .ifPresent(index -> index.source.ifPresent(s -> right.merge(
+                .ifPresent(index -> index.source.ifPresent(s -> matchesSnapshot.merge(
                         name, stored.get(s.index()).documents.equals(index.documents), Boolean::logicalAnd)));
         return super.documents(name, keys);
     }

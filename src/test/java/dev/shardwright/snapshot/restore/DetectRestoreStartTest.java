@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Never a second restore, and never a lie. */
+/** The operator must never start a second restore, or treat another client's index as restored. */
 class DetectRestoreStartTest {
     private final CheckedCluster cluster = new CheckedCluster();
 
-    private RestoreStart look(Map<String, Identity> inTheWay) {
+    private RestoreStart detect(Map<String, Identity> inTheWay) {
         return new DetectRestoreStart(
                         "r",
                         "s",
                         Set.of("a", "b"),
                         inTheWay,
                         Set.of("index.number_of_replicas", "index.refresh_interval"))
-                .detect(Scenes.calls(cluster));
+                .detect(RestoreFixtures.targetCluster(cluster));
     }
 
     private FakeIndex index(String name, String history) {
@@ -42,73 +42,74 @@ class DetectRestoreStartTest {
     }
 
     @Test
-    void nothingIsThere() {
+    void withoutTargetIndicesTheRestoreHasNotStarted() {
         index("other", null);
-        assertThat(look(Map.of())).isEqualTo(new RestoreStart.NotStarted(Map.of()));
+        assertThat(detect(Map.of())).isEqualTo(new RestoreStart.NotStarted(Map.of()));
     }
 
     @Test
-    void whatIsInTheWayIsToBeClosed() {
+    void openConflictingIndicesMustBeClosed() {
         index("a", null);
         index("b", "h").open = false;
         Map<String, Identity> known = Map.of("a", new Identity("a1", null), "b", new Identity("b1", "h"));
-        assertThat(look(known)).isEqualTo(new RestoreStart.NotStarted(Map.of("a", new Identity("a1", null))));
+        assertThat(detect(known)).isEqualTo(new RestoreStart.NotStarted(Map.of("a", new Identity("a1", null))));
     }
 
     @Test
-    void ourIndicesAreKnownByWhereTheyCameFrom() {
+    void restoredIndicesAreRecognizedByTheirRecoverySource() {
         restored("a", "r", "s").settings.remove(FakeIndex.HISTORY);
-        assertThat(look(Map.of())).isInstanceOfSatisfying(RestoreStart.Started.class, ours -> assertThat(ours.made())
-                .containsExactly(Map.entry("a", new RestoredIndex(new Identity("a1", null), Scenes.originals()))));
+        assertThat(detect(Map.of())).isInstanceOfSatisfying(RestoreStart.Started.class, ours -> assertThat(ours.made())
+                .containsExactly(
+                        Map.entry("a", new RestoredIndex(new Identity("a1", null), RestoreFixtures.originals()))));
     }
 
     @Test
-    void ourIndicesAreKnownBeforeAShardOfThemHasBegun() {
+    void restoredIndicesAreRecognizedBeforeAnyShardRecovers() {
         restored("a", "r", "s").shards.replaceAll(s -> FakeIndex.Shard.WAITING);
-        assertThat(look(Map.of())).isInstanceOf(RestoreStart.Started.class);
+        assertThat(detect(Map.of())).isInstanceOf(RestoreStart.Started.class);
     }
 
     @Test
-    void overwrittenOnesAreOurs() {
+    void overwrittenIndicesAreRecognizedAsRestored() {
         restored("a", "r", "s");
-        assertThat(look(Map.of("a", new Identity("a1", "old")))).isInstanceOf(RestoreStart.Started.class);
-        assertThat(look(Map.of("a", new Identity("a1", null)))).isInstanceOf(RestoreStart.Started.class);
+        assertThat(detect(Map.of("a", new Identity("a1", "old")))).isInstanceOf(RestoreStart.Started.class);
+        assertThat(detect(Map.of("a", new Identity("a1", null)))).isInstanceOf(RestoreStart.Started.class);
     }
 
     @Test
-    void oneThatWasRestoredFromTheSameSnapshotLongBeforeIsNotTakenForOurs() {
+    void anIndexRestoredEarlierFromTheSameSnapshotDoesNotCount() {
         restored("a", "r", "s");
         Identity known = new Identity("a1", "new");
-        assertThat(look(Map.of("a", known))).isEqualTo(new RestoreStart.NotStarted(Map.of("a", known)));
+        assertThat(detect(Map.of("a", known))).isEqualTo(new RestoreStart.NotStarted(Map.of("a", known)));
     }
 
     @Test
-    void afterARestartOfTheNodesNobodyKnowsAndNothingIsDone() {
+    void afterANodeRestartTheOriginIsUnknown() {
         restored("a", "r", "s").remembered = false;
-        assertThat(look(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
-        assertThat(look(Map.of("a", new Identity("a1", "old")))).isEqualTo(new RestoreStart.UnknownOrigin("a"));
+        assertThat(detect(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
+        assertThat(detect(Map.of("a", new Identity("a1", "old")))).isEqualTo(new RestoreStart.UnknownOrigin("a"));
     }
 
     @Test
-    void whatElseIsThereIsOfOthers() {
+    void anIndexWithAnotherUuidBelongsToAnotherClient() {
         index("a", null);
-        assertThat(look(Map.of("a", new Identity("before", null)))).isEqualTo(new RestoreStart.NameTaken("a"));
+        assertThat(detect(Map.of("a", new Identity("before", null)))).isEqualTo(new RestoreStart.NameTaken("a"));
         cluster.indices.get("a").open = false;
-        assertThat(look(Map.of("a", new Identity("before", null)))).isEqualTo(new RestoreStart.NameTaken("a"));
+        assertThat(detect(Map.of("a", new Identity("before", null)))).isEqualTo(new RestoreStart.NameTaken("a"));
     }
 
-    /** A new index whose nodes have restarted since looks the same, whoever made it. */
+    /** After a restart of its nodes, a new index does not show who created it. */
     @Test
-    void newIndexThatDoesNotTellWhereItCameFromIsLeftAlone() {
+    void aNewIndexWithoutARecoverySourceHasAnUnknownOrigin() {
         index("a", null);
-        assertThat(look(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
+        assertThat(detect(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
     }
 
     @Test
-    void restoredFromElsewhereIsNotOurs() {
+    void anIndexFromAnotherSnapshotOrRepositoryHasAnUnknownOrigin() {
         restored("a", "r", "other");
-        assertThat(look(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
+        assertThat(detect(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
         restored("a", "other", "s");
-        assertThat(look(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
+        assertThat(detect(Map.of())).isEqualTo(new RestoreStart.UnknownOrigin("a"));
     }
 }

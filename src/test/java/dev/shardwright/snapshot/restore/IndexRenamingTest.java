@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Names as Elasticsearch makes them. */
+/** The new names must be the same as those that Elasticsearch computes. */
 class IndexRenamingTest {
     @ParameterizedTest
     @CsvSource({
@@ -27,7 +27,7 @@ class IndexRenamingTest {
         "x, y, a, a",
         "(a)(b)?, $1-, ab, a-"
     })
-    void namesAreMadeByThePattern(String pattern, String replacement, String name, String renamed) {
+    void thePatternDeterminesTheNewName(String pattern, String replacement, String name, String renamed) {
         assertThat(new IndexRenaming(Optional.of(new Rename(pattern, replacement)), List.of("logs")).of(name))
                 .isEqualTo(renamed);
     }
@@ -47,20 +47,20 @@ class IndexRenamingTest {
         "a, ${name}, spec.rename.replacement cannot be used",
         "xyz, $2, spec.rename.replacement cannot be used"
     })
-    void whatCannotBeUsedIsSaidBefore(String pattern, String replacement, String flaw) {
+    void anInvalidPatternOrReplacementIsReportedInAdvance(String pattern, String replacement, String problem) {
         assertThat(IndexRenaming.problem(new Rename(pattern, replacement)).orElse("nothing"))
-                .startsWith(flaw);
+                .startsWith(problem);
     }
 
     @Test
-    void groupsThatAreThereMayBeUsed() {
+    void existingGroupsCanBeReferenced() {
         assertThat(IndexRenaming.problem(new Rename("(?<name>.+)-(.+)", "${name}.$2$0")))
                 .isEmpty();
     }
 
-    /** It would keep the thread for years, and with it other resources. */
+    /** Otherwise, it would block the thread for years, and delay other resources. */
     @Test
-    @DisplayName("E1 a regular expression that takes too long is given up")
+    @DisplayName("E1 a regular expression that takes too long is aborted")
     void slowPattern() {
         IndexRenaming renamed = new IndexRenaming(Optional.of(new Rename("a*a*a*a*a*a*b", "x")), List.of());
         assertThatThrownBy(() -> renamed.of("a".repeat(200)))

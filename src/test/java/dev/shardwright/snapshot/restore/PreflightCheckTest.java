@@ -26,18 +26,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightCheckTest {
     private static final SnapshotInfo SNAPSHOT = Snapshots.of(List.of("a", "b"));
-    private static final IndexDetails IN_THE_WAY = Scenes.index("a", Scenes.A, true, 1);
-    private static final RestoreFacts FINE = Scenes.facts(SNAPSHOT, List.of());
+    private static final IndexDetails CONFLICTING = RestoreFixtures.index("a", RestoreFixtures.A, true, 1);
+    private static final RestoreFacts FINE = RestoreFixtures.facts(SNAPSHOT, List.of());
 
     private static PreflightCheck.Result check(RestoreFacts facts, String... spec) {
-        return check(Views.restore(spec), facts, Optional.of(Scenes.counts()));
+        return check(RestoreResources.restore(spec), facts, Optional.of(RestoreFixtures.counts()));
     }
 
     private static PreflightCheck.Result check(Restore restore, RestoreFacts facts, Optional<Counts> counts) {
-        return PreflightCheck.of(restore.getSpec(), Scenes.PLACE, facts, counts);
+        return PreflightCheck.of(restore.getSpec(), RestoreFixtures.PLACE, facts, counts);
     }
 
-    private static RestoreFacts on(RestoreFacts facts, ClusterCapacity room) {
+    private static RestoreFacts withCapacity(RestoreFacts facts, ClusterCapacity capacity) {
         return new RestoreFacts(
                 facts.snapshot(),
                 facts.bytes(),
@@ -45,7 +45,7 @@ class PreflightCheckTest {
                 facts.indices(),
                 facts.streams(),
                 facts.aliases(),
-                Optional.ofNullable(room),
+                Optional.ofNullable(capacity),
                 facts.features());
     }
 
@@ -61,7 +61,8 @@ class PreflightCheckTest {
                 facts.features());
     }
 
-    private static RestoreFacts by(RestoreFacts facts, String version, ServerIdentity.Distribution distribution) {
+    private static RestoreFacts withServer(
+            RestoreFacts facts, String version, ServerIdentity.Distribution distribution) {
         return new RestoreFacts(
                 facts.snapshot(),
                 facts.bytes(),
@@ -74,11 +75,12 @@ class PreflightCheckTest {
     }
 
     private static RestoreFacts taken(SnapshotInfo.State state, String version) {
-        return Scenes.facts(Snapshots.with(state, List.of("a", "b"), List.of(), List.of(), version), List.of());
+        return RestoreFixtures.facts(
+                Snapshots.with(state, List.of("a", "b"), List.of(), List.of(), version), List.of());
     }
 
     @Test
-    void whatIsFineIsToldAndRecorded() {
+    void aPossibleRestoreIsReportedAndRecorded() {
         PreflightCheck.Result result = check(FINE);
         assertThat(result.obstacles()).isEmpty();
         assertThat(result.preflight().indices()).isEqualTo(2);
@@ -86,13 +88,16 @@ class PreflightCheckTest {
         assertThat(result.preflight().shards()).isEqualTo(4);
         assertThat(result.preflight().bytes()).isEqualTo(1L << 20);
         assertThat(result.preflight().freeBytes()).isEqualTo(1L << 30);
-        assertThat(result.record()).isEqualTo(Scenes.preparing(Map.of()));
+        assertThat(result.record()).isEqualTo(RestoreFixtures.preparing(Map.of()));
     }
 
     static Stream<Arguments> obstacles() {
         ServerIdentity.Distribution es = ServerIdentity.Distribution.ELASTICSEARCH;
         return Stream.of(
-                row("SnapshotMissing", "the repository does not contain snapshot s", Scenes.facts(null, List.of())),
+                row(
+                        "SnapshotMissing",
+                        "the repository does not contain snapshot s",
+                        RestoreFixtures.facts(null, List.of())),
                 row(
                         "SnapshotNotGood",
                         "the snapshot lacks shards of some indices",
@@ -113,7 +118,7 @@ class PreflightCheckTest {
                         "VersionIncompatible",
                         "the snapshot was taken by version 6.8.1",
                         taken(SnapshotInfo.State.SUCCESS, "6.8.1")),
-                row("VersionIncompatible", "the snapshot was taken by version 8.19.21", by(FINE, "8.18.3", es)),
+                row("VersionIncompatible", "the snapshot was taken by version 8.19.21", withServer(FINE, "8.18.3", es)),
                 row("IndexMissing", "spec.indices: the snapshot does not contain c", FINE, "indices: [a, c]"),
                 row("NothingToRestore", "spec.indices matches no index", FINE, "indices: ['x*']"),
                 row(
@@ -121,21 +126,26 @@ class PreflightCheckTest {
                         "spec.rename gives a and b the same name x",
                         FINE,
                         "rename: {pattern: .+, replacement: x}"),
-                row("IndexConflict", "these indices already exist: a.", Scenes.facts(SNAPSHOT, List.of(IN_THE_WAY))),
                 row(
                         "IndexConflict",
                         "these indices already exist: a.",
-                        Scenes.facts(SNAPSHOT, List.of(Scenes.index("a", Scenes.A, false, 1)))),
+                        RestoreFixtures.facts(SNAPSHOT, List.of(CONFLICTING))),
+                row(
+                        "IndexConflict",
+                        "these indices already exist: a.",
+                        RestoreFixtures.facts(
+                                SNAPSHOT, List.of(RestoreFixtures.index("a", RestoreFixtures.A, false, 1)))),
                 row(
                         "IndexConflict",
                         "index a cannot be overwritten, because it has 7 shards, and 1 in the snapshot",
-                        Scenes.facts(SNAPSHOT, List.of(Scenes.index("a", Scenes.A, true, 7))),
+                        RestoreFixtures.facts(
+                                SNAPSHOT, List.of(RestoreFixtures.index("a", RestoreFixtures.A, true, 7))),
                         "conflict: Overwrite"),
                 row(
                         "IndexConflict",
                         "index a belongs to a data stream",
                         with(
-                                Scenes.facts(SNAPSHOT, List.of(IN_THE_WAY)),
+                                RestoreFixtures.facts(SNAPSHOT, List.of(CONFLICTING)),
                                 List.of(new DataStreamInfo("logs", List.of("a"))),
                                 List.of()),
                         "conflict: Overwrite"),
@@ -152,20 +162,20 @@ class PreflightCheckTest {
                 row(
                         "DiskTooSmall",
                         "the snapshot needs 1.0 MiB, and the data nodes have 9 B left",
-                        on(FINE, Scenes.room(9, 100, "all"))),
+                        withCapacity(FINE, RestoreFixtures.clusterCapacity(9, 100, "all"))),
                 row(
                         "TooManyShards",
                         "the indices have 4 shards, and the cluster allows 3 more",
-                        on(FINE, Scenes.room(1L << 30, 3, "all"))),
+                        withCapacity(FINE, RestoreFixtures.clusterCapacity(1L << 30, 3, "all"))),
                 row(
                         "TooManyShards",
                         "the indices have 1 shards, and the cluster allows 0 more",
-                        on(FINE, Scenes.room(1L << 30, 0, "all")),
+                        withCapacity(FINE, RestoreFixtures.clusterCapacity(1L << 30, 0, "all")),
                         "indices: [a]"),
                 row(
                         "AllocationDisabled",
                         "Elasticsearch allocates no shards",
-                        on(FINE, Scenes.room(1L << 30, 100, "none"))),
+                        withCapacity(FINE, RestoreFixtures.clusterCapacity(1L << 30, 100, "none"))),
                 row(
                         "NothingToCompareWith",
                         "the Snapshot has no sample documents",
@@ -182,8 +192,8 @@ class PreflightCheckTest {
     @MethodSource("obstacles")
     void eachObstacleIsFound(String reason, String message, RestoreFacts facts, String... spec) {
         Optional<Counts> counts =
-                reason.equals("NothingToCompareWith") ? Optional.empty() : Optional.of(Scenes.counts());
-        assertThat(check(Views.restore(spec), facts, counts).obstacles())
+                reason.equals("NothingToCompareWith") ? Optional.empty() : Optional.of(RestoreFixtures.counts());
+        assertThat(check(RestoreResources.restore(spec), facts, counts).obstacles())
                 .singleElement()
                 .satisfies(o -> {
                     assertThat(o.reason()).isEqualTo(SnapshotReason.valueOf(reason));
@@ -193,20 +203,22 @@ class PreflightCheckTest {
 
     // ---- partial snapshots
 
-    private static RestoreFacts lacking(List<IndexDetails> there, int... shardsOfB) {
+    private static RestoreFacts lacking(List<IndexDetails> existing, int... shardsOfB) {
         List<FailedShard> shards = Arrays.stream(shardsOfB)
                 .mapToObj(shard -> new FailedShard("b", shard, Optional.empty(), "no node"))
                 .toList();
-        return Scenes.facts(Snapshots.without(shards, List.of("a", "b")), there);
+        return RestoreFixtures.facts(Snapshots.without(shards, List.of("a", "b")), existing);
     }
 
     private static Counts ofTwoShards() {
         return new Counts(
-                "s", List.of(), Map.of("a", Scenes.exactly(3), "b", IndexCount.uncounted(2, "it lacks shards")));
+                "s",
+                List.of(),
+                Map.of("a", RestoreFixtures.exactly(3), "b", IndexCount.uncounted(2, "it lacks shards")));
     }
 
     @Test
-    void wholeIndicesOfAPartialSnapshotAreAsGoodAsAny() {
+    void completeIndicesOfAPartialSnapshotCanBeRestored() {
         assertThat(check(lacking(List.of(), 1), "indices: [a]").obstacles()).isEmpty();
     }
 
@@ -217,7 +229,7 @@ class PreflightCheckTest {
             assertThat(o.message()).contains("b (shard 1)", "spec.partial", "spec.indices");
         });
         PreflightCheck.Result wanted =
-                check(Views.restore("partial: true"), lacking(List.of(), 1), Optional.of(ofTwoShards()));
+                check(RestoreResources.restore("partial: true"), lacking(List.of(), 1), Optional.of(ofTwoShards()));
         assertThat(wanted.obstacles()).isEmpty();
         assertThat(wanted.record().missing()).isEqualTo(Map.of("b", List.of(1)));
         assertThat(wanted.preflight().notes())
@@ -227,8 +239,11 @@ class PreflightCheckTest {
 
     @Test
     void anIndexThatLacksShardsOverwritesNothing() {
-        RestoreFacts facts = lacking(List.of(Scenes.index("b", Scenes.B, true, 2)), 1);
-        assertThat(check(Views.restore("partial: true", "conflict: Overwrite"), facts, Optional.of(ofTwoShards()))
+        RestoreFacts facts = lacking(List.of(RestoreFixtures.index("b", RestoreFixtures.B, true, 2)), 1);
+        assertThat(check(
+                                RestoreResources.restore("partial: true", "conflict: Overwrite"),
+                                facts,
+                                Optional.of(ofTwoShards()))
                         .obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.message())
@@ -238,7 +253,7 @@ class PreflightCheckTest {
     @Test
     void withNoShardAtAllThereIsNothingToRestore() {
         assertThat(check(
-                                Views.restore("partial: true", "indices: [b]", "verification: None"),
+                                RestoreResources.restore("partial: true", "indices: [b]", "verification: None"),
                                 lacking(List.of(), 0, 1),
                                 Optional.of(ofTwoShards()))
                         .obstacles())
@@ -247,16 +262,16 @@ class PreflightCheckTest {
     }
 
     @Test
-    void whatCannotBeComparedAtAllIsSaidBefore() {
+    void itIsAnObstacleIfNoIndexCanBeCompared() {
         Counts closed = new Counts(
                 "s",
                 List.of(),
                 Map.of("a", IndexCount.uncounted("it is closed"), "b", IndexCount.uncounted("it is closed")));
-        assertThat(check(Views.restore(), FINE, Optional.of(closed)).obstacles())
+        assertThat(check(RestoreResources.restore(), FINE, Optional.of(closed)).obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.message())
                         .startsWith("none of the indices can be compared, for example a (it is closed)"));
-        assertThat(check(Views.restore("verification: None"), FINE, Optional.of(closed))
+        assertThat(check(RestoreResources.restore("verification: None"), FINE, Optional.of(closed))
                         .obstacles())
                 .isEmpty();
     }
@@ -264,45 +279,45 @@ class PreflightCheckTest {
     // ---- index lifecycle policies
 
     private static Counts of(int created, String policy) {
-        IndexCount a = Scenes.exactly(3).from(new IndexOrigin(created, policy, Map.of(), Map.of(), null));
-        return new Counts("s", List.of(), Map.of("a", a, "b", Scenes.exactly(5)));
+        IndexCount a = RestoreFixtures.exactly(3).from(new IndexOrigin(created, policy, Map.of(), Map.of(), null));
+        return new Counts("s", List.of(), Map.of("a", a, "b", RestoreFixtures.exactly(5)));
     }
 
     @Test
     void lifecyclePoliciesAreNamed() {
         Optional<Counts> counts = Optional.of(of(8_190_299, "logs-30d"));
-        assertThat(check(Views.restore(), FINE, counts).preflight().notes())
+        assertThat(check(RestoreResources.restore(), FINE, counts).preflight().notes())
                 .anyMatch(n -> n.startsWith(
                         "the indices are restored without index lifecycle policies: logs-30d (1 indices)"));
-        assertThat(check(Views.restore("lifecyclePolicies: Keep"), FINE, counts)
+        assertThat(check(RestoreResources.restore("lifecyclePolicies: Keep"), FINE, counts)
                         .preflight()
                         .notes())
                 .anyMatch(n -> n.startsWith("index lifecycle policies apply immediately after the restore"));
         assertThat(check(FINE, "indexSettings: {}").preflight().notes())
-                .as("none has one")
+                .as("no index has a policy")
                 .isEmpty();
     }
 
     @Test
     void indicesOfOldVersionsAreNamed() {
-        assertThat(check(Views.restore(), hidingItsFeatures(FINE), Optional.of(of(6_082_399, null)))
+        assertThat(check(RestoreResources.restore(), withoutFeatures(FINE), Optional.of(of(6_082_399, null)))
                         .preflight()
                         .notes())
                 .anyMatch(n -> n.contains("These indices are older: a."));
-        assertThat(check(Views.restore("indexSettings: {}"), FINE, Optional.of(of(7_170_299, null)))
+        assertThat(check(RestoreResources.restore("indexSettings: {}"), FINE, Optional.of(of(7_170_299, null)))
                         .preflight()
                         .notes())
                 .isEmpty();
     }
 
     @Test
-    void allOfThemAreToldAtOnce() {
-        RestoreFacts facts = on(
-                Scenes.facts(
+    void allObstaclesAreReportedAtOnce() {
+        RestoreFacts facts = withCapacity(
+                RestoreFixtures.facts(
                         Snapshots.with(SnapshotInfo.State.PARTIAL, List.of("a", "b"), List.of(), List.of(), "9.0.0"),
-                        List.of(IN_THE_WAY)),
-                Scenes.room(9, 3, "none"));
-        PreflightCheck.Result result = check(Views.restore(), facts, Optional.empty());
+                        List.of(CONFLICTING)),
+                RestoreFixtures.clusterCapacity(9, 3, "none"));
+        PreflightCheck.Result result = check(RestoreResources.restore(), facts, Optional.empty());
         assertThat(result.obstacles())
                 .extracting(Obstacle::reason)
                 .containsExactly(
@@ -317,30 +332,33 @@ class PreflightCheckTest {
     }
 
     @Test
-    void whatMayBeOverwrittenIsRecordedWithItsIdentity() {
-        RestoreFacts facts = Scenes.facts(
+    void indicesToOverwriteAreRecordedWithTheirIdentity() {
+        RestoreFacts facts = RestoreFixtures.facts(
                 SNAPSHOT,
-                List.of(IN_THE_WAY, Scenes.index("b", Scenes.B, false, 1), Scenes.index("c", Scenes.B, true, 1)));
+                List.of(
+                        CONFLICTING,
+                        RestoreFixtures.index("b", RestoreFixtures.B, false, 1),
+                        RestoreFixtures.index("c", RestoreFixtures.B, true, 1)));
         RestoreRecord record = check(facts, "conflict: Overwrite").record();
-        assertThat(record.inTheWay()).isEqualTo(Map.of("a", Scenes.A, "b", Scenes.B));
+        assertThat(record.inTheWay()).isEqualTo(Map.of("a", RestoreFixtures.A, "b", RestoreFixtures.B));
         assertThat(record.closing()).containsExactly("a");
     }
 
     @Test
-    void ofAPartTheSizeIsNotToldAndTheShardsAreThoseOfThePart() {
+    void aSubsetOfIndicesHasNoSizeAndCountsOnlyItsShards() {
         PreflightCheck.Result result = check(FINE, "indices: [a]");
         assertThat(result.preflight().bytes()).isNull();
         assertThat(result.preflight().shards()).isEqualTo(1);
         assertThat(result.preflight().notes()).anyMatch(n -> n.startsWith("the size of the indices is not known"));
         PreflightCheck.Result unknown =
-                check(Views.restore("indices: [a]", "verification: None"), FINE, Optional.empty());
+                check(RestoreResources.restore("indices: [a]", "verification: None"), FINE, Optional.empty());
         assertThat(unknown.preflight().shards()).isNull();
         assertThat(unknown.obstacles()).isEmpty();
     }
 
     @Test
-    void aClusterThatHidesItsDisksIsFilledAllTheSame() {
-        PreflightCheck.Result result = check(on(FINE, null));
+    void unknownDiskSpaceIsNotAnObstacle() {
+        PreflightCheck.Result result = check(withCapacity(FINE, null));
         assertThat(result.obstacles()).isEmpty();
         assertThat(result.preflight().freeBytes()).isNull();
         assertThat(result.preflight().notes()).anyMatch(n -> n.startsWith("disk space was not checked"));
@@ -348,16 +366,16 @@ class PreflightCheckTest {
 
     @Test
     void versionsOfOtherServersAreNotCompared() {
-        assertThat(check(by(FINE, "3.1.0", ServerIdentity.Distribution.OPENSEARCH))
+        assertThat(check(withServer(FINE, "3.1.0", ServerIdentity.Distribution.OPENSEARCH))
                         .obstacles())
                 .isEmpty();
-        assertThat(check(by(FINE, "strange", ServerIdentity.Distribution.ELASTICSEARCH))
+        assertThat(check(withServer(FINE, "strange", ServerIdentity.Distribution.ELASTICSEARCH))
                         .obstacles())
                 .isEmpty();
     }
 
     @Test
-    void whatIsWorthKnowingIsNoted() {
+    void replicaAndAliasNotesAreAdded() {
         assertThat(check(FINE, "includeAliases: true", "rename: {pattern: '(.+)', replacement: 'r-$1'}")
                         .preflight()
                         .notes())
@@ -372,7 +390,7 @@ class PreflightCheckTest {
         return new Counts(
                 "s",
                 List.of("a", "b"),
-                Map.of("a", Scenes.exactly(3).from(a), "b", Scenes.exactly(5)),
+                Map.of("a", RestoreFixtures.exactly(3).from(a), "b", RestoreFixtures.exactly(5)),
                 null,
                 List.of("analysis-icu", "repository-s3"));
     }
@@ -400,24 +418,25 @@ class PreflightCheckTest {
                         new AliasInfo("u1", "a", Optional.of(true)),
                         new AliasInfo("all", "u1-000002", Optional.of(true))));
         assertObstacle(
-                check(Views.restore(), facts, counts),
+                check(RestoreResources.restore(), facts, counts),
                 SnapshotReason.AliasConflict,
                 "two write indices: u1 (a and u1-000002)",
                 "spec.includeAliases to false");
-        assertThat(check(Views.restore("includeAliases: false"), facts, counts).obstacles())
+        assertThat(check(RestoreResources.restore("includeAliases: false"), facts, counts)
+                        .obstacles())
                 .isEmpty();
     }
 
-    /** Without a mark, the only index of an alias is its write index. */
+    /** Without is_write_index, the only index of an alias is its write index. */
     @Test
     void noAliasGetsAnotherWriteIndex() {
         RestoreFacts facts = with(FINE, List.of(), List.of(new AliasInfo("shop", "shop-2", Optional.empty())));
         assertObstacle(
-                check(Views.restore(), facts, Optional.of(from(origin(Map.of("shop", true), Map.of())))),
+                check(RestoreResources.restore(), facts, Optional.of(from(origin(Map.of("shop", true), Map.of())))),
                 SnapshotReason.AliasConflict,
                 "two write indices: shop (a and shop-2)");
         PreflightCheck.Result unmarked =
-                check(Views.restore(), facts, Optional.of(from(origin(Map.of("shop", false), Map.of()))));
+                check(RestoreResources.restore(), facts, Optional.of(from(origin(Map.of("shop", false), Map.of()))));
         assertThat(unmarked.obstacles()).isEmpty();
         assertThat(unmarked.preflight().notes())
                 .anyMatch(n -> n.startsWith("applications cannot write to these aliases any more")
@@ -428,13 +447,14 @@ class PreflightCheckTest {
     @Test
     void renamedIndicesJoinNoAliasUnlessThatIsWanted() {
         String rename = "rename: {pattern: (.+), replacement: copy-$1}";
-        assertThat(Views.restore(rename).getSpec().includeAliases()).isFalse();
-        assertThat(Views.restore().getSpec().includeAliases()).isTrue();
+        assertThat(RestoreResources.restore(rename).getSpec().includeAliases()).isFalse();
+        assertThat(RestoreResources.restore().getSpec().includeAliases()).isTrue();
         Optional<Counts> counts = Optional.of(from(origin(Map.of("shop", true), Map.of())));
         RestoreFacts facts = with(FINE, List.of(), List.of(new AliasInfo("shop", "a", Optional.of(true))));
-        assertThat(check(Views.restore(rename), facts, counts).obstacles()).isEmpty();
+        assertThat(check(RestoreResources.restore(rename), facts, counts).obstacles())
+                .isEmpty();
         assertObstacle(
-                check(Views.restore(rename, "includeAliases: true"), facts, counts),
+                check(RestoreResources.restore(rename, "includeAliases: true"), facts, counts),
                 SnapshotReason.AliasConflict,
                 "shop (copy-a and a)");
     }
@@ -442,9 +462,10 @@ class PreflightCheckTest {
     @Test
     void anAliasWithTheNameOfAnIndexIsNamed() {
         Optional<Counts> counts = Optional.of(from(origin(Map.of("orders", false), Map.of())));
-        RestoreFacts facts = Scenes.facts(SNAPSHOT, List.of(Scenes.index("orders", Scenes.A, true, 1)));
+        RestoreFacts facts =
+                RestoreFixtures.facts(SNAPSHOT, List.of(RestoreFixtures.index("orders", RestoreFixtures.A, true, 1)));
         assertObstacle(
-                check(Views.restore(), facts, counts),
+                check(RestoreResources.restore(), facts, counts),
                 SnapshotReason.AliasConflict,
                 "names of existing indices or data streams: orders");
     }
@@ -455,18 +476,18 @@ class PreflightCheckTest {
         Optional<Counts> counts = Optional.of(
                 from(origin(Map.of(), Map.of("require.temp", "hot", "include._tier_preference", "data_hot"))));
         assertObstacle(
-                check(Views.restore(), FINE, counts),
+                check(RestoreResources.restore(), FINE, counts),
                 SnapshotReason.NoMatchingNode,
                 "no node of the cluster may hold a, because of index.routing.allocation.require.temp: hot",
                 "spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
         for (String ignored : List.of("index.routing.allocation.require.temp", "index.routing.allocation.require.*")) {
-            assertThat(check(Views.restore("ignoreIndexSettings: ['" + ignored + "']"), FINE, counts)
+            assertThat(check(RestoreResources.restore("ignoreIndexSettings: ['" + ignored + "']"), FINE, counts)
                             .obstacles())
                     .isEmpty();
         }
     }
 
-    private static RestoreFacts hidingItsFeatures(RestoreFacts facts) {
+    private static RestoreFacts withoutFeatures(RestoreFacts facts) {
         return new RestoreFacts(
                 facts.snapshot(),
                 facts.bytes(),
@@ -479,10 +500,12 @@ class PreflightCheckTest {
     }
 
     @Test
-    void ofAClusterThatHidesItsFeaturesNothingIsClaimed() {
+    void unknownClusterFeaturesAreNotChecked() {
         IndexOrigin demanding = new IndexOrigin(6_082_399, "none", Map.of(), Map.of("require.temp", "hot"), null);
-        PreflightCheck.Result result =
-                check(Views.restore("lifecyclePolicies: Keep"), hidingItsFeatures(FINE), Optional.of(from(demanding)));
+        PreflightCheck.Result result = check(
+                RestoreResources.restore("lifecyclePolicies: Keep"),
+                withoutFeatures(FINE),
+                Optional.of(from(demanding)));
         assertThat(result.obstacles()).isEmpty();
         assertThat(result.preflight().notes())
                 .anyMatch(n -> n.contains("These indices are older: a."))
@@ -492,29 +515,30 @@ class PreflightCheckTest {
     @Test
     void anIndexOfAVersionThatIsTooOldIsNamed() {
         assertObstacle(
-                check(Views.restore(), FINE, Optional.of(of(6_082_399, null))),
+                check(RestoreResources.restore(), FINE, Optional.of(of(6_082_399, null))),
                 SnapshotReason.IndexTooOld,
                 "These indices are older: a.",
                 "(basic) does not include archive indices");
         IndexOrigin writable = new IndexOrigin(7_172_999, null, Map.of(), Map.of(), false);
-        RestoreFacts nine = by(FINE, "9.0.3", ServerIdentity.Distribution.ELASTICSEARCH);
+        RestoreFacts nine = withServer(FINE, "9.0.3", ServerIdentity.Distribution.ELASTICSEARCH);
         assertObstacle(
-                check(Views.restore(), nine, Optional.of(from(writable))),
+                check(RestoreResources.restore(), nine, Optional.of(from(writable))),
                 SnapshotReason.IndexTooOld,
                 "Elasticsearch 9 opens indices that version 7 created only if they are read-only: a.");
         IndexOrigin readOnly = new IndexOrigin(7_172_999, null, Map.of(), Map.of(), true);
-        assertThat(check(Views.restore(), nine, Optional.of(of(7_172_999, null)))
+        assertThat(check(RestoreResources.restore(), nine, Optional.of(of(7_172_999, null)))
                         .obstacles())
                 .as("an earlier version of the operator did not record it")
                 .isEmpty();
-        assertThat(check(Views.restore(), nine, Optional.of(from(readOnly))).obstacles())
+        assertThat(check(RestoreResources.restore(), nine, Optional.of(from(readOnly)))
+                        .obstacles())
                 .isEmpty();
     }
 
     @Test
     void policiesAndPluginsThatAreMissingAreNoted() {
         List<String> notes = check(
-                        Views.restore("lifecyclePolicies: Keep"),
+                        RestoreResources.restore("lifecyclePolicies: Keep"),
                         FINE,
                         Optional.of(from(new IndexOrigin(8_190_299, "logs-90d", Map.of(), Map.of(), null))))
                 .preflight()
@@ -526,7 +550,7 @@ class PreflightCheckTest {
     }
 
     @Test
-    void whatTheSnapshotDoesNotContainIsNamed() {
+    void missingGlobalStateAndFeatureStatesAreObstacles() {
         PreflightCheck.Result result = check(FINE, "includeGlobalState: true", "featureStates: [security]");
         assertThat(result.obstacles())
                 .extracting(Obstacle::reason)
@@ -537,14 +561,14 @@ class PreflightCheckTest {
     }
 
     @Test
-    void statesOfFeaturesThatStayInTheSnapshotAreNoted() {
+    void featureStatesThatAreNotRestoredAreNoted() {
         SnapshotInfo whole = Snapshots.with(
                 SnapshotInfo.State.SUCCESS,
                 List.of("a", "b", ".security-7"),
                 List.of(),
                 List.of(".security-7"),
                 "8.19.21");
-        PreflightCheck.Result result = check(Scenes.facts(whole, List.of()));
+        PreflightCheck.Result result = check(RestoreFixtures.facts(whole, List.of()));
         assertThat(result.obstacles()).isEmpty();
         assertThat(result.preflight().indices()).isEqualTo(2);
         assertThat(result.preflight().bytes()).as("that of the whole snapshot").isEqualTo(1L << 20);
@@ -553,8 +577,10 @@ class PreflightCheckTest {
 
     @Test
     void indicesThatWereNotCountedAreNamed() {
-        Counts counts = new Counts("s", List.of(), Map.of("a", Scenes.exactly(3)));
-        assertThat(check(Views.restore(), FINE, Optional.of(counts)).preflight().notes())
+        Counts counts = new Counts("s", List.of(), Map.of("a", RestoreFixtures.exactly(3)));
+        assertThat(check(RestoreResources.restore(), FINE, Optional.of(counts))
+                        .preflight()
+                        .notes())
                 .anyMatch(n ->
                         n.startsWith("these indices cannot be verified, because the Snapshot did not count them: b."));
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A deleted Restore stays until its settings are put back: only an answer, or the end of the cluster, lets it go. */
+/** A deleted Restore keeps its finalizer until the index settings are reset, or until the cluster is deleted. */
 class RestoreDeletionTest {
     private final RestoreWorld world = new RestoreWorld(new CheckedCluster());
 
@@ -44,7 +44,7 @@ class RestoreDeletionTest {
     private void assertStays(String why) {
         assertThat(world.delete()).isFalse();
         assertThat(replicas()).containsOnly("0");
-        assertThat(world.written).as("said once").hasSize(1);
+        assertThat(world.written).as("the status is written once").hasSize(1);
         assertThat(world.succeeded().getStatus()).isEqualTo("False");
         assertThat(world.succeeded().getReason()).isEqualTo("DeletionPending");
         assertThat(world.succeeded().getMessage())
@@ -53,7 +53,7 @@ class RestoreDeletionTest {
 
     @ParameterizedTest
     @EnumSource(FailureKind.class)
-    void withoutAnAnswerItStaysAndSaysWhy(FailureKind problem) {
+    void withoutAnAnswerTheDeletionWaitsAndReportsWhy(FailureKind problem) {
         world.operator.problems = List.of(problem);
         world.operator.faults = 1;
         assertStays("no answer");
@@ -64,8 +64,8 @@ class RestoreDeletionTest {
     }
 
     @Test
-    void aClusterThatCannotBeAskedIsWaitedFor() {
-        world.site = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "there is no Secret c");
+    void aMissingSecretIsWaitedFor() {
+        world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "there is no Secret c");
         assertStays("there is no Secret c");
     }
 
@@ -88,7 +88,7 @@ class RestoreDeletionTest {
 
     @Test
     void aRecordThatCannotBeReadIsNotWaitedFor() {
-        world.resource = Views.with(
+        world.resource = RestoreResources.with(
                 world.resource, world.status().toBuilder().record("%").build());
         assertThat(world.delete()).isTrue();
         assertThat(world.leftBehind).singleElement().satisfies(left -> assertThat(left)
@@ -97,15 +97,15 @@ class RestoreDeletionTest {
 
     @ParameterizedTest
     @EnumSource(Step.class)
-    void whatHasNotBegunOrHasEndedGoesAtOnce(Step step) {
+    void aRestoreThatHasNotStartedOrHasFinishedIsDeletedAtOnce(Step step) {
         world.operator.faults = 1;
         RestoreStatus waiting = RestoreStatus.none().toBuilder().step(step).build();
         RestoreStatus ended = world.status().toBuilder()
                 .step(step)
-                .finishedAt(Scenes.NOON.toString())
+                .finishedAt(RestoreFixtures.NOON.toString())
                 .build();
         for (RestoreStatus status : List.of(waiting, ended)) {
-            world.resource = Views.with(world.resource, status);
+            world.resource = RestoreResources.with(world.resource, status);
             assertThat(world.delete()).isTrue();
             assertThat(world.leftBehind).isEmpty();
         }

@@ -3,8 +3,8 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.fakes.SimulatedOperator.Fate;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,25 +14,25 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each request of a restore, to the cluster and to the API server, is lost once, and the operator is killed at each one. */
+/** Each request of a restore, to the cluster or the API server, is lost once, or the operator is killed at it. */
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class RestoreDisturbanceTest {
-    /** One request meets its fate, all others are answered. */
+    /** One request gets the given fate; all others are answered. */
     private static final class Disturbed extends RestoreWorld {
         private int requests;
-        /** The request was one to the cluster. */
+        /** Whether the disturbed request was a required request to Elasticsearch. */
         private boolean silent;
 
-        Disturbed(int unlucky, Fate fate) {
+        Disturbed(int disturbedRequest, RequestOutcome outcome) {
             super(new CheckedCluster(), "conflict: Overwrite", "verification: CountsAndSamples");
-            operator.fates = receiver -> {
-                Fate met = requests++ == unlucky ? fate : Fate.Answered;
+            operator.outcomes = receiver -> {
+                RequestOutcome actual = requests++ == disturbedRequest ? outcome : RequestOutcome.Answered;
                 // The size of the snapshot is optional.
                 silent |= receiver == Receiver.Elasticsearch
-                        && met != Fate.Answered
+                        && actual != RequestOutcome.Answered
                         && !operator.request.equals("progress");
-                return met;
+                return actual;
             };
             storeTwoIndices();
             FakeIndex old = new FakeIndex("a", "a1", 2, Map.of("index.number_of_replicas", "2"));
@@ -42,26 +42,27 @@ class RestoreDisturbanceTest {
     }
 
     private static int requests() {
-        Disturbed calm = new Disturbed(-1, Fate.Answered);
-        assertThat(calm.restore()).isTrue();
-        return calm.requests;
+        Disturbed undisturbed = new Disturbed(-1, RequestOutcome.Answered);
+        assertThat(undisturbed.restore()).isTrue();
+        return undisturbed.requests;
     }
 
     @ParameterizedTest
-    @EnumSource(value = Fate.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
-    void itEndsWellAndIsDoneOnce(Fate fate) {
+    @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
+    void theRestoreSucceedsAndRunsOnce(RequestOutcome outcome) {
         int requests = requests();
         assertThat(requests).isGreaterThan(40);
         for (int i = 0; i < requests; i++) {
-            Disturbed world = new Disturbed(i, fate);
+            Disturbed world = new Disturbed(i, outcome);
             boolean killed = !world.restore();
-            assertThat(killed).isEqualTo(fate == Fate.KilledBefore || fate == Fate.KilledAfter);
+            assertThat(killed)
+                    .isEqualTo(outcome == RequestOutcome.KilledBefore || outcome == RequestOutcome.KilledAfter);
             assertThat(!killed || world.restore()).as("request %s", i).isTrue();
             assertThat(world.succeeded().getReason())
                     .as("request %s: %s", i, world.succeeded().getMessage())
                     .isEqualTo("Verified");
             assertThat(world.cluster.restores).isEqualTo(1);
-            assertThat(world.cluster.wrongs).as("request %s", i).isEmpty();
+            assertThat(world.cluster.violations).as("request %s", i).isEmpty();
             assertThat(world.cluster.indices.values()).as("request %s", i).allSatisfy(index -> assertThat(
                             index.settings)
                     .containsEntry("index.number_of_replicas", "1")
@@ -69,11 +70,11 @@ class RestoreDisturbanceTest {
         }
     }
 
-    /** Silence is told, and asked again after a pause. */
+    /** The status reports the missing answer, and the request is retried after a pause. */
     @Test
     void noAnswerIsWaitedFor() {
         for (int i = 0; i < requests(); i++) {
-            Disturbed world = new Disturbed(i, Fate.LostBefore);
+            Disturbed world = new Disturbed(i, RequestOutcome.LostBefore);
             assertThat(world.restore()).isTrue();
             assertThat(world.written.stream().anyMatch(status -> "no answer".equals(status.waitingFor())))
                     .as("request %s", i)

@@ -20,7 +20,7 @@ class RestoreProgressTest {
 
     @ParameterizedTest
     @CsvSource({
-        // state, reason, allocation, done, given up, in trouble
+        // state, reason, allocation, done, failed, allocation problem
         "STARTED,,, true, false, false",
         "RELOCATING,,, true, false, false",
         "INITIALIZING,,, false, false, false",
@@ -36,26 +36,26 @@ class RestoreProgressTest {
         "UNASSIGNED, NODE_LEFT, deciders_no, false, false, true",
         "UNASSIGNED, CLUSTER_RECOVERED, no_attempt, false, false, true",
     })
-    void aPrimaryIsThereGivenUpOrInTrouble(
-            State state, String reason, String allocation, boolean done, boolean givenUp, boolean inTrouble) {
-        RestoreProgress copying = of(Scenes.copy(state, reason, allocation));
+    void aPrimaryIsDoneFailedOrHasAnAllocationProblem(
+            State state, String reason, String allocation, boolean done, boolean failed, boolean hasProblem) {
+        RestoreProgress copying = of(RestoreFixtures.copy(state, reason, allocation));
         assertThat(copying.isDone()).isEqualTo(done);
-        assertThat(copying.failure().isPresent()).isEqualTo(givenUp);
-        assertThat(copying.allocationProblem().isPresent()).isEqualTo(inTrouble);
+        assertThat(copying.failure().isPresent()).isEqualTo(failed);
+        assertThat(copying.allocationProblem().isPresent()).isEqualTo(hasProblem);
     }
 
     @Test
-    void troubleNamesTheShardAndWhy() {
-        assertThat(of(Scenes.copy(State.UNASSIGNED, "NODE_LEFT", "no_valid_shard_copy"))
+    void anAllocationProblemNamesTheShardAndTheReason() {
+        assertThat(of(RestoreFixtures.copy(State.UNASSIGNED, "NODE_LEFT", "no_valid_shard_copy"))
                         .allocationProblem())
                 .contains("shard 0 of a is unassigned: NODE_LEFT (no_valid_shard_copy): details");
     }
 
     @Test
-    void nothingIsGivenUpWhileAnotherShardIsOnItsWay() {
+    void noFailureIsReportedWhileAnotherShardInitializes() {
         assertThat(of(
-                                Scenes.copy(State.UNASSIGNED, "NEW_INDEX_RESTORED", "deciders_no"),
-                                Scenes.copy(State.INITIALIZING, null, null))
+                                RestoreFixtures.copy(State.UNASSIGNED, "NEW_INDEX_RESTORED", "deciders_no"),
+                                RestoreFixtures.copy(State.INITIALIZING, null, null))
                         .failure())
                 .isEmpty();
     }
@@ -63,13 +63,13 @@ class RestoreProgressTest {
     @Test
     void replicasDoNotCount() {
         IndexShards.Copy replica = new IndexShards.Copy(0, false, State.UNASSIGNED, Optional.empty(), Optional.empty());
-        RestoreProgress copying = of(Scenes.copy(State.STARTED, null, null), replica);
+        RestoreProgress copying = of(RestoreFixtures.copy(State.STARTED, null, null), replica);
         assertThat(copying.isDone()).isTrue();
         assertThat(copying.shardProgress()).isEqualTo(new ShardProgress(1, 1, 0));
     }
 
     @Test
-    void bytesAreToldOnceEveryShardHasBegun() {
+    void bytesAreReportedOnceEveryShardRecovers() {
         ShardRecovery.Amount amount = new ShardRecovery.Amount(100, 20, 30);
         ShardRecovery recovery = new ShardRecovery(
                 "a",
@@ -82,13 +82,14 @@ class RestoreProgressTest {
                 amount,
                 Optional.empty(),
                 Optional.empty());
-        List<IndexShards> one = List.of(new IndexShards("a", List.of(Scenes.copy(State.INITIALIZING, null, null))));
+        List<IndexShards> one =
+                List.of(new IndexShards("a", List.of(RestoreFixtures.copy(State.INITIALIZING, null, null))));
         assertThat(new RestoreProgress(one, List.of(recovery)).byteProgress()).contains(new ByteProgress(100, 50));
         List<IndexShards> two = List.of(new IndexShards(
                 "a",
                 List.of(
-                        Scenes.copy(State.INITIALIZING, null, null),
-                        Scenes.copy(State.UNASSIGNED, "NEW_INDEX_RESTORED", "no_attempt"))));
+                        RestoreFixtures.copy(State.INITIALIZING, null, null),
+                        RestoreFixtures.copy(State.UNASSIGNED, "NEW_INDEX_RESTORED", "no_attempt"))));
         assertThat(new RestoreProgress(two, List.of(recovery)).byteProgress()).isEmpty();
     }
 }

@@ -29,11 +29,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One Restore from its creation to its end, in virtual time: the real workflows, an operator that is killed, and people who
+ * One Restore from its creation to its end, in virtual time: the real workflows, operator kills, and users who
  * interfere.
  */
 final class RestoreStory extends RestoreWorld {
-    /** Until then, things go wrong. */
+    /** Faults occur until this time. */
     private static final Duration TROUBLE = Duration.ofMinutes(2);
 
     private static final Duration END = Duration.ofMinutes(12);
@@ -41,28 +41,28 @@ final class RestoreStory extends RestoreWorld {
     private static final ClusterResolver.Lookup NO_CLUSTER =
             new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is no ElasticCluster es");
 
-    private final Random chance;
-    /** Indices that were open before, as the record says. */
+    private final Random random;
+    /** Indices that were open before the restore, according to the record. */
     private final Set<String> closing = new HashSet<>();
 
-    private final Map<String, Map<String, String>> settingsThen = new TreeMap<>(); // in the snapshot, by index
+    private final Map<String, Map<String, String>> originalSettings = new TreeMap<>(); // in the snapshot, by index
     private final List<String> trace = new ArrayList<>();
     private boolean gone;
-    private boolean meddled;
-    /** Nothing answers while it is deleted. */
+    private boolean interfered;
+    /** Whether all requests fail during the deletion. */
     private boolean silent;
-    /** The cluster was deleted for good, or somebody did not want to wait for it: then something may be left changed. */
-    private boolean excused;
+    /** Whether the cluster was deleted or the deletion was forced. Then changes may remain. */
+    private boolean mayLeaveChanges;
 
     private boolean pending;
     /** An index that cannot be compared: it was closed, or the snapshot lacks a shard of it. */
-    private String exception = "";
-    /** The snapshot lacks a shard, and nobody said that it may. */
+    private String uncomparedIndex = "";
+    /** Whether the snapshot lacks a shard and spec.partial is false. */
     private boolean refused;
 
-    /** The workflow under way has to end, for another one is to run. */
+    /** Whether the running workflow must stop, so that the deletion workflow can run. */
     private boolean stopped;
-    /** The operator looks at the resource, finished or not. */
+    /** Whether a reconcile is due, even if the resource has finished. */
     private boolean due = true;
 
     private int changesAtEnd = -1;
@@ -70,47 +70,47 @@ final class RestoreStory extends RestoreWorld {
 
     RestoreStory(long seed) {
         super(new CheckedCluster(), seed);
-        chance = operator.chance;
-        operator.slowest = 300;
+        random = operator.random;
+        operator.maxLatencyMillis = 300;
         storesJson = false;
         operator.whenStarted = () -> due = true;
         build();
     }
 
-    /** Tells the story; what is wrong with it, in words. */
-    List<String> tell() {
-        if (chance.nextInt(3) > 0) {
-            operator.faults = chance.nextDouble() * 0.3;
+    /** Runs the story and returns the violations of guarantees. */
+    List<String> simulate() {
+        if (random.nextInt(3) > 0) {
+            operator.faults = random.nextDouble() * 0.3;
         }
-        for (int i = chance.nextInt(4); i > 0; i--) {
-            clock.after(chance.nextInt(20_000), operator::kill);
+        for (int i = random.nextInt(4); i > 0; i--) {
+            clock.after(random.nextInt(20_000), operator::kill);
         }
-        for (int i = chance.nextInt(4); i > 0; i--) {
-            clock.after(chance.nextInt(60_000), () -> change(copy())); // another client adds a label
+        for (int i = random.nextInt(4); i > 0; i--) {
+            clock.after(random.nextInt(60_000), () -> change(copy())); // another client adds a label
         }
-        for (int i = chance.nextInt(3); i > 0; i--) {
-            clock.after(500 + chance.nextInt(30_000), this::meddle);
+        for (int i = random.nextInt(3); i > 0; i--) {
+            clock.after(500 + random.nextInt(30_000), this::interfere);
         }
-        if (chance.nextInt(4) == 0) {
-            clock.after(chance.nextInt(40_000), this::deleted);
+        if (random.nextInt(4) == 0) {
+            clock.after(random.nextInt(40_000), this::deleteRestore);
         }
         clock.after(TROUBLE, () -> {
             operator.faults = silent ? 1 : 0;
-            site = isClusterGone ? site : FOUND;
-            trace("quiet");
+            clusterLookup = isClusterGone ? clusterLookup : FOUND;
+            trace("faults end");
         });
         while (instant().isBefore(until()) && !gone) {
             if (operator.isAlive() && due) {
-                work();
+                reconcile();
             } else {
                 clock.next(Long.MAX_VALUE);
             }
         }
-        judge();
-        return cluster.wrongs;
+        checkEndState();
+        return cluster.violations;
     }
 
-    /** A while after the end: nothing is to happen then. */
+    /** The end of the story: some time after the Restore has finished. Nothing may change in between. */
     private Instant until() {
         return ended == null
                 ? VirtualClock.START.plus(END)
@@ -122,40 +122,40 @@ final class RestoreStory extends RestoreWorld {
     }
 
     private void build() {
-        boolean samples = chance.nextInt(3) == 0;
-        boolean overwrite = chance.nextBoolean();
-        boolean renamed = chance.nextInt(3) == 0;
+        boolean samples = random.nextInt(3) == 0;
+        boolean overwrite = random.nextBoolean();
+        boolean renamed = random.nextInt(3) == 0;
         Map<String, IndexCount> expected = new TreeMap<>();
-        for (int i = 0; i < 1 + chance.nextInt(4); i++) {
-            Map<String, String> settings = new TreeMap<>(Map.of("index.number_of_replicas", "" + chance.nextInt(3)));
-            if (chance.nextBoolean()) {
+        for (int i = 0; i < 1 + random.nextInt(4); i++) {
+            Map<String, String> settings = new TreeMap<>(Map.of("index.number_of_replicas", "" + random.nextInt(3)));
+            if (random.nextBoolean()) {
                 settings.put("index.refresh_interval", "5s");
             }
-            FakeIndex index = new FakeIndex("i" + i, cluster.newId(), 1 + chance.nextInt(3), settings);
-            for (int d = chance.nextInt(6); d >= 0; d--) {
+            FakeIndex index = new FakeIndex("i" + i, cluster.newId(), 1 + random.nextInt(3), settings);
+            for (int d = random.nextInt(6); d >= 0; d--) {
                 index.write("d" + d, "" + d);
             }
             cluster.stored.put(index.name, index);
-            settingsThen.put(index.name, settings);
+            originalSettings.put(index.name, settings);
             IndexCount count = IndexCount.exactly(
                             new DocumentCount(index.uuid, index.documents.size(), index.operations))
-                    .remembering(
+                    .withSamples(
                             samples
                                     ? index.documents.values().stream()
                                             .map(Sample::of)
                                             .toList()
                                     : null);
-            if (i == 1 && chance.nextInt(3) == 0) {
-                exception = index.name;
-                index.lacking = index.shards.size() > 1 && chance.nextBoolean();
+            if (i == 1 && random.nextInt(3) == 0) {
+                uncomparedIndex = index.name;
+                index.lacking = index.shards.size() > 1 && random.nextBoolean();
                 count = count.without(index.lacking ? "the snapshot lacks shards of it" : "it is closed");
             }
             expected.put(index.name, count);
             String target = renamed ? "r-" + index.name : index.name;
-            if (overwrite && !index.lacking && chance.nextBoolean()) {
+            if (overwrite && !index.lacking && random.nextBoolean()) {
                 FakeIndex before = new FakeIndex(target, cluster.newId(), index.shards.size(), settings);
                 before.write("old", "o");
-                before.open = chance.nextInt(4) > 0;
+                before.open = random.nextInt(4) > 0;
                 cluster.indices.put(target, before);
             }
         }
@@ -166,24 +166,24 @@ final class RestoreStory extends RestoreWorld {
         spec.add("verification: "
                 + (samples
                         ? Verification.CountsAndSamples
-                        : chance.nextInt(5) == 0 ? Verification.None : Verification.Counts));
+                        : random.nextInt(5) == 0 ? Verification.None : Verification.Counts));
         if (cluster.stored.values().stream().anyMatch(i -> i.lacking)) {
-            refused = chance.nextInt(4) == 0;
+            refused = random.nextInt(4) == 0;
             spec.add("partial: " + !refused);
         }
         if (renamed) {
             spec.add("rename: {pattern: '(.+)', replacement: 'r-$1'}");
         }
-        resource = Views.restore(spec.toArray(String[]::new));
+        resource = RestoreResources.restore(spec.toArray(String[]::new));
         trace(String.join(", ", spec) + " " + cluster.indices.keySet() + " of " + cluster.stored.keySet());
     }
 
     @Override
-    int stepOfShards() {
-        return 200 + operator.chance.nextInt(2_000);
+    int shardStepMillis() {
+        return 200 + operator.random.nextInt(2_000);
     }
 
-    private void work() {
+    private void reconcile() {
         stopped = false;
         if (resource.getMetadata().getDeletionTimestamp() != null) {
             gone = delete();
@@ -200,7 +200,7 @@ final class RestoreStory extends RestoreWorld {
         super.check();
     }
 
-    /** What is written down may be overwritten from now on, if that was asked for. */
+    /** From now on, the indices in the record may be overwritten, if spec.conflict allows it. */
     private void recorded(RestoreRecord record) {
         if (record.made() == null) {
             cluster.replaceable.clear();
@@ -219,7 +219,7 @@ final class RestoreStory extends RestoreWorld {
         String reason = status.conditions().getFirst().getReason();
         pending |= reason.equals("DeletionPending");
         if (ended != null && !status.equals(ended)) {
-            cluster.wrongs.add("a finished one was written again");
+            cluster.violations.add("the status of a finished Restore was written again");
         }
         List<Condition> earlier =
                 before.getStatus() == null ? List.of() : before.getStatus().conditions();
@@ -228,8 +228,8 @@ final class RestoreStory extends RestoreWorld {
                         .isPresent()
                 && !reason.equals("DeletionPending")
                 && !reason.equals(earlier.getFirst().getReason())) {
-            cluster.wrongs.add("what went wrong is not said any more: "
-                    + earlier.getFirst().getMessage());
+            cluster.violations.add(
+                    "the failure is no longer reported: " + earlier.getFirst().getMessage());
         }
         trace(status.step() + " " + status.conditions().getFirst().getReason() + " "
                 + status.conditions().getFirst().getMessage()
@@ -242,63 +242,64 @@ final class RestoreStory extends RestoreWorld {
         }
     }
 
-    // ---- people and accidents
+    // ---- user actions and faults
 
-    private void deleted() {
+    private void deleteRestore() {
         trace("the Restore is deleted");
-        silent = chance.nextInt(3) == 0;
+        silent = random.nextInt(3) == 0;
         operator.faults = silent ? 1 : 0;
-        excused = chance.nextInt(8) == 0;
-        isClusterGone = excused;
-        site = excused ? NO_CLUSTER : FOUND;
+        mayLeaveChanges = random.nextInt(8) == 0;
+        isClusterGone = mayLeaveChanges;
+        clusterLookup = mayLeaveChanges ? NO_CLUSTER : FOUND;
         Restore next = copy();
         next.getMetadata().setDeletionTimestamp(instant().toString());
         change(next);
         stopped = true;
         due = true;
-        if (silent && !excused) {
-            clock.after(Duration.ofSeconds(60), this::endSilence);
+        if (silent && !mayLeaveChanges) {
+            clock.after(Duration.ofSeconds(60), this::endOutage);
         } else {
-            soonGone(operator.kills());
+            checkDeletedSoon(operator.kills());
         }
     }
 
-    /** It has waited and said so; now the cluster answers again, or somebody does not want to wait any more. */
-    private void endSilence() {
+    /** Checks that the Restore reported its wait. Then the cluster answers again, or a user forces the deletion. */
+    private void endOutage() {
         if (!gone && !pending) {
-            cluster.wrongs.add("it waits and does not say for what");
+            cluster.violations.add("the deletion waits and does not report why");
         }
-        if (!gone && chance.nextBoolean()) {
-            trace("somebody does not want to wait");
-            excused = true;
+        if (!gone && random.nextBoolean()) {
+            trace("a user forces the deletion");
+            mayLeaveChanges = true;
             resource.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
         } else {
             trace("the cluster answers again");
             silent = false;
             operator.faults = 0;
         }
-        soonGone(operator.kills());
+        checkDeletedSoon(operator.kills());
     }
 
-    /** Within 30 seconds of one operator: one that dies leaves it to the next. */
-    private void soonGone(int kills) {
+    /** Checks that the deletion ends within 30 seconds. An operator kill restarts this period. */
+    private void checkDeletedSoon(int kills) {
         clock.after(Duration.ofSeconds(30), () -> {
             if (!gone && operator.isAlive() && kills == operator.kills()) {
-                cluster.wrongs.add("it is not gone after 30 seconds");
+                cluster.violations.add("the deleted Restore still exists after 30 seconds");
             } else if (!gone) {
-                soonGone(operator.kills());
+                checkDeletedSoon(operator.kills());
             }
         });
     }
 
-    private void meddle() {
-        meddled = true;
+    private void interfere() {
+        interfered = true;
         List<FakeIndex> all = List.copyOf(cluster.indices.values());
-        FakeIndex index = all.isEmpty() ? null : all.get(chance.nextInt(all.size()));
-        int what = chance.nextInt(11);
-        trace("somebody: " + what + " " + (index == null ? "" : index.name));
+        FakeIndex index = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
+        int what = random.nextInt(11);
+        trace("another client: " + what + " " + (index == null ? "" : index.name));
         switch (what) {
-            case 0 -> site = resource.getMetadata().getDeletionTimestamp() == null ? NO_CLUSTER : site;
+            case 0 ->
+                clusterLookup = resource.getMetadata().getDeletionTimestamp() == null ? NO_CLUSTER : clusterLookup;
             case 1 -> {
                 snapshot = Optional.empty();
                 repository = Optional.empty();
@@ -306,13 +307,13 @@ final class RestoreStory extends RestoreWorld {
             case 2 -> newIndex();
             default -> {
                 if (index != null) {
-                    meddle(index, what);
+                    interfere(index, what);
                 }
             }
         }
     }
 
-    private void meddle(FakeIndex index, int what) {
+    private void interfere(FakeIndex index, int what) {
         boolean mine = cluster.isMade(index);
         switch (what) {
             case 3 -> cluster.indices.remove(index.name);
@@ -333,13 +334,13 @@ final class RestoreStory extends RestoreWorld {
                 if (mine) {
                     index.shards.set(0, FakeIndex.Shard.LOST);
                     clock.after(
-                            Duration.ofMinutes(1 + chance.nextInt(3)),
+                            Duration.ofMinutes(1 + random.nextInt(3)),
                             () -> index.shards.set(0, FakeIndex.Shard.STARTED));
                 }
             }
             case 9 -> {
                 if (mine && index.shards.getFirst() != FakeIndex.Shard.STARTED) {
-                    index.shards.set(0, FakeIndex.Shard.GIVEN_UP);
+                    index.shards.set(0, FakeIndex.Shard.ALLOCATION_FAILED);
                 }
             }
             default -> {
@@ -350,9 +351,9 @@ final class RestoreStory extends RestoreWorld {
         }
     }
 
-    /** Numbers tell of a deletion alone. */
+    /** Changes or deletes a document. Without samples it only deletes, because counts do not detect changes. */
     private void tamper(FakeIndex index, String id) {
-        if (resource.getSpec().verification() == Verification.CountsAndSamples && chance.nextBoolean()) {
+        if (resource.getSpec().verification() == Verification.CountsAndSamples && random.nextBoolean()) {
             index.write(id, "x");
         } else {
             index.delete(id);
@@ -361,57 +362,57 @@ final class RestoreStory extends RestoreWorld {
 
     private void newIndex() {
         List<String> names = List.copyOf(cluster.stored.keySet());
-        newIndex((chance.nextBoolean() ? "" : "r-") + names.get(chance.nextInt(names.size())));
+        newIndex((random.nextBoolean() ? "" : "r-") + names.get(random.nextInt(names.size())));
     }
 
     private void newIndex(String name) {
         if (!cluster.indices.containsKey(name)) {
             FakeIndex index = new FakeIndex(name, cluster.newId(), 1, Map.of("index.number_of_replicas", "2"));
             index.write("mine", "m");
-            index.open = chance.nextInt(3) > 0;
+            index.open = random.nextInt(3) > 0;
             cluster.indices.put(name, index);
         }
     }
 
-    // ---- what must hold
+    // ---- guarantees
 
-    private void judge() {
-        List<String> wrongs = cluster.wrongs;
+    private void checkEndState() {
+        List<String> violations = cluster.violations;
         if (operator.requests > 5_000) {
-            wrongs.add("a hot loop: " + operator.requests + " requests");
+            violations.add("a hot loop: " + operator.requests + " requests");
         }
         if (changesAtEnd >= 0 && cluster.changes.size() != changesAtEnd) {
-            wrongs.add("something was changed after the end");
+            violations.add("something was changed after the end");
         }
         RestoreStatus status = resource.getStatus();
         if (!gone && status.finishedAt() == null && status.waitingFor() == null) {
-            wrongs.add("it neither ends nor waits for anything: " + status.conditions());
+            violations.add("it neither ends nor waits for anything: " + status.conditions());
         }
         boolean over = gone || status.finishedAt() != null;
-        if (!meddled
+        if (!interfered
                 && !gone
                 && !refused
                 && !resource.getStatus().conditions().getFirst().getStatus().equals("True")) {
-            wrongs.add("nobody interfered, and it did not succeed: " + ending());
+            violations.add("the Restore failed without interference: " + outcome());
         }
-        if (over && site == FOUND && !excused) {
-            cluster.indices.values().forEach(this::judge);
+        if (over && clusterLookup == FOUND && !mayLeaveChanges) {
+            cluster.indices.values().forEach(this::checkIndex);
         }
         if (status != null && status.finishedAt() != null) {
-            judge(status);
+            checkFinalStatus(status);
         }
     }
 
-    private void judge(FakeIndex index) {
+    private void checkIndex(FakeIndex index) {
         if (cluster.isMade(index)) {
             Map<String, String> settings = new TreeMap<>(index.settings);
             settings.remove(FakeIndex.HISTORY);
             String source = index.source.orElseThrow().index();
-            if (!settings.equals(settingsThen.get(source))) {
-                cluster.wrongs.add("index " + index.name + " has the settings " + settings);
+            if (!settings.equals(originalSettings.get(source))) {
+                cluster.violations.add("index " + index.name + " has the settings " + settings);
             }
         } else if (!index.open && cluster.isReplaceable(index) && wasOpen(index.name)) {
-            cluster.wrongs.add("index " + index.name + " was closed for nothing and is still");
+            cluster.violations.add("index " + index.name + " was not overwritten and is still closed");
         }
     }
 
@@ -419,37 +420,37 @@ final class RestoreStory extends RestoreWorld {
         return closing.contains(name);
     }
 
-    private void judge(RestoreStatus status) {
+    private void checkFinalStatus(RestoreStatus status) {
         String succeeded = status.conditions().getFirst().getStatus();
         String reason = status.conditions().getFirst().getReason();
         if (succeeded.equals("Unknown")) {
-            cluster.wrongs.add("it ended and does not say how");
+            cluster.violations.add("the Restore has finished without a result");
         }
         if (succeeded.equals("True") && reason.endsWith("Verified") && !reason.equals("NotVerified")) {
-            cluster.right.remove(exception);
-            cluster.right.remove("r-" + exception);
-            int compared = cluster.stored.size() - (exception.isEmpty() ? 0 : 1);
-            if (cluster.right.size() != compared || cluster.right.containsValue(false)) {
-                cluster.wrongs.add("it is called verified: " + cluster.right);
+            cluster.matchesSnapshot.remove(uncomparedIndex);
+            cluster.matchesSnapshot.remove("r-" + uncomparedIndex);
+            int compared = cluster.stored.size() - (uncomparedIndex.isEmpty() ? 0 : 1);
+            if (cluster.matchesSnapshot.size() != compared || cluster.matchesSnapshot.containsValue(false)) {
+                cluster.violations.add("the Restore is wrongly reported as verified: " + cluster.matchesSnapshot);
             }
-            if (reason.equals("PartlyVerified") == exception.isEmpty()
-                    || !status.conditions().getFirst().getMessage().contains(exception)) {
-                cluster.wrongs.add("what was not compared is not named: " + exception);
+            if (reason.equals("PartlyVerified") == uncomparedIndex.isEmpty()
+                    || !status.conditions().getFirst().getMessage().contains(uncomparedIndex)) {
+                cluster.violations.add("the index that was not compared is not reported: " + uncomparedIndex);
             }
         }
         if (reason.equals("CountMismatch")
                 && (status.verification() == null
                         || status.verification().mismatches().getFirst().found() == null
                         || status.verification().mismatches().getFirst().expected() == null)) {
-            cluster.wrongs.add("the numbers are missing");
+            cluster.violations.add("the document counts are missing");
         }
         if (status.record() != null) {
-            cluster.wrongs.add("it ended and still has something to put back");
+            cluster.violations.add("the Restore has finished and still has a record");
         }
     }
 
-    /** How it ended, in one word. */
-    String ending() {
+    /** The outcome of the story, in one word. */
+    String outcome() {
         return gone
                 ? "Deleted"
                 : resource.getStatus().finishedAt() == null

@@ -32,11 +32,11 @@ class RestoreTargetsTest {
     private Optional<Counts> counts = Optional.empty();
 
     private RestoreTargets chosen(String... spec) {
-        return RestoreTargets.of(Views.restore(spec).getSpec(), SNAPSHOT, counts, obstacles);
+        return RestoreTargets.of(RestoreResources.restore(spec).getSpec(), SNAPSHOT, counts, obstacles);
     }
 
     @Test
-    void everythingButTheIndicesOfFeatures() {
+    void allIndicesExceptThoseOfFeaturesAreSelectedByDefault() {
         RestoreTargets chosen = chosen();
         assertThat(chosen.names()).containsExactly(".hidden", "a", "b", "logs", "logs-app");
         assertThat(chosen.targets().keySet())
@@ -50,7 +50,7 @@ class RestoreTargetsTest {
         assertThat(obstacles).isEmpty();
     }
 
-    /** Elasticsearch stores them with the state of a feature, and nobody has counted them. */
+    /** Elasticsearch stores these indices with a feature state, and the Snapshot did not count them. */
     @Test
     void hiddenIndicesOfFeaturesAreLeftOutUnlessTheyAreNamed() {
         counts = Optional.of(new Counts("s", List.of("a", "b", "logs", "logs-app"), Map.of()));
@@ -84,7 +84,7 @@ class RestoreTargetsTest {
         "InvalidRename, 'rename: {pattern: ^a$, replacement: -a}', 'spec.rename gives the name \"-a\"'",
         "InvalidRename, 'rename: {pattern: ^a$, replacement: \"a b\"}', 'spec.rename gives the name \"a b\"'",
     })
-    void whatCannotBeIsAnObstacle(SnapshotReason reason, String line, String message) {
+    void anInvalidSelectionOrRenameIsAnObstacle(SnapshotReason reason, String line, String message) {
         chosen(line);
         assertThat(obstacles).anySatisfy(o -> {
             assertThat(o.reason()).isEqualTo(reason);

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One restore after another in a small world: what is waited for, what ends one, and how it ends. */
+/** Single restores without random faults: when the workflow waits, when it fails, and what it reports. */
 class RestoreWorkflowTest {
     private static RestoreWorld world(CheckedCluster cluster, String... spec) {
         RestoreWorld world = new RestoreWorld(cluster, spec);
@@ -56,7 +56,7 @@ class RestoreWorkflowTest {
         return world(new CheckedCluster(), spec);
     }
 
-    /** Runs it until it waits for the third time. */
+    /** Runs the workflow for this time. It must not finish. */
     private static void runFor(RestoreWorld world, int seconds) {
         world.stopAfter(seconds);
         assertThat(world.restore()).isFalse();
@@ -69,10 +69,10 @@ class RestoreWorkflowTest {
         assertThat(world.succeeded().getMessage()).startsWith(message);
         assertThat(world.succeeded().getReason()).isEqualTo(reason);
         assertThat(world.succeeded().getStatus()).isEqualTo(status);
-        assertThat(world.cluster.wrongs).isEmpty();
+        assertThat(world.cluster.violations).isEmpty();
     }
 
-    // ---- before it begins
+    // ---- before the restore starts
 
     static Stream<Arguments> missing() {
         return Stream.of(
@@ -88,12 +88,12 @@ class RestoreWorkflowTest {
                 missing(
                         "ClusterMissing",
                         "there is none",
-                        world -> world.site =
+                        world -> world.clusterLookup =
                                 new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is none")),
                 missing(
                         "RepositoryNotReady",
                         "SnapshotRepository r is not ready: Some: some",
-                        world -> world.repository = Optional.of(Views.repository("Unknown"))));
+                        world -> world.repository = Optional.of(RestoreResources.repository("Unknown"))));
     }
 
     private static Arguments missing(String reason, String message, Consumer<RestoreWorld> what) {
@@ -102,16 +102,17 @@ class RestoreWorkflowTest {
 
     private static Snapshot running() {
         return Serialization.unmarshal(
-                Serialization.asYaml(Views.snapshot("Unknown")).replaceAll("finishedAt:.*", "uuid: u"), Snapshot.class);
+                Serialization.asYaml(RestoreResources.snapshot("Unknown")).replaceAll("finishedAt:.*", "uuid: u"),
+                Snapshot.class);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("missing")
-    void whatIsMissingIsWaitedFor(String reason, String message, Consumer<RestoreWorld> what) {
+    void missingPreconditionsAreWaitedFor(String reason, String message, Consumer<RestoreWorld> what) {
         RestoreWorld world = world();
         what.accept(world);
         runFor(world, 25);
-        assertThat(world.written).as("said once").hasSize(1);
+        assertThat(world.written).as("the status is written once").hasSize(1);
         assertThat(world.status().step()).isEqualTo(Step.Waiting);
         assertThat(world.status().waitingFor()).startsWith(message);
         assertThat(world.succeeded().getReason()).isEqualTo(reason);
@@ -129,21 +130,21 @@ class RestoreWorkflowTest {
     @Test
     void aSnapshotThatFailedIsNotRestored() {
         RestoreWorld world = world();
-        world.snapshot = Optional.of(Views.snapshot("False"));
+        world.snapshot = Optional.of(RestoreResources.snapshot("False"));
         assertEnded(world, "False", "SnapshotNotGood", "Snapshot nightly did not succeed: some");
         assertThat(world.cluster.changes).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"rename: {pattern: '(', replacement: a}", "indexSettings: {codec: x}"})
-    void aFlawOfTheSpecEndsIt(String line) {
+    void anInvalidSpecFailsTheRestore(String line) {
         RestoreWorld world = world(line);
         assertEnded(world, "False", "InvalidSpec", "spec.");
         assertThat(world.cluster.changes).isEmpty();
     }
 
     @Test
-    void aDryRunEndsWithWhatItFound() {
+    void aDryRunEndsWithThePreflightResult() {
         RestoreWorld world = world("dryRun: true");
         assertEnded(world, "True", "DryRun", "the restore is possible");
         assertThat(world.status().startedAt()).isNull();
@@ -214,7 +215,7 @@ class RestoreWorkflowTest {
     // ---- from the beginning to the end
 
     @Test
-    void whatItDoesIsRecordedStepByStep() {
+    void eachStepIsRecordedInTheStatus() {
         RestoreWorld world = world();
         assertEnded(world, "True", "Verified", "8 documents in 2 indices, as expected");
         assertThat(world.written)
@@ -229,14 +230,14 @@ class RestoreWorkflowTest {
 
     @ParameterizedTest
     @EnumSource(Step.class)
-    void aFinishedOneNeverActsAgain(Step step) {
+    void aFinishedRestoreSendsNoRequest(Step step) {
         RestoreWorld world = world();
-        world.at(step, Scenes.made());
-        world.resource = Views.with(
+        world.at(step, RestoreFixtures.made());
+        world.resource = RestoreResources.with(
                 world.resource,
                 world.status().toBuilder().finishedAt("2026-05-01T12:00:00Z").build());
-        world.operator.fates = receiver -> {
-            throw new AssertionError("nothing is to be asked");
+        world.operator.outcomes = receiver -> {
+            throw new AssertionError("no request is expected");
         };
         assertThat(world.restore()).isTrue();
         assertThat(world.written).isEmpty();
@@ -269,8 +270,8 @@ class RestoreWorkflowTest {
     @EnumSource(Step.class)
     void withoutItsRecordNothingIsDone(Step step) {
         RestoreWorld world = world();
-        world.at(step, Scenes.made());
-        world.resource = Views.with(
+        world.at(step, RestoreFixtures.made());
+        world.resource = RestoreResources.with(
                 world.resource, world.status().toBuilder().record("%").build());
         runFor(world, 25);
         assertThat(world.status().waitingFor()).startsWith("status.record cannot be read");
@@ -279,9 +280,9 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void onceBegunItNeedsNeitherTheSnapshotNorTheRepository() {
+    void aStartedRestoreNeedsNeitherTheSnapshotNorTheRepository() {
         RestoreWorld world = world();
-        world.at(Step.Preparing, Scenes.preparing(Map.of()));
+        world.at(Step.Preparing, RestoreFixtures.preparing(Map.of()));
         world.snapshot = Optional.empty();
         world.repository = Optional.empty();
         assertEnded(world, "False", "NotCounted", "index a could not be compared");
@@ -317,29 +318,31 @@ class RestoreWorkflowTest {
                 .startsWith(Duration.ofMillis(200))
                 .endsWith(Duration.ofSeconds(5))
                 .hasSizeLessThan(100);
-        assertThat(world.written).as("a percentage is no news").hasSizeLessThan(10);
+        assertThat(world.written)
+                .as("a new percentage alone causes no status write")
+                .hasSizeLessThan(10);
     }
 
-    // ---- what others do meanwhile
+    // ---- changes by other clients
 
     @Test
-    void anIndexOfSomebodyElseEndsIt() {
+    void anIndexOfAnotherClientFailsTheRestore() {
         RestoreWorld world = world();
-        world.at(Step.Preparing, Scenes.preparing(Map.of("a", new Identity("before", null))));
+        world.at(Step.Preparing, RestoreFixtures.preparing(Map.of("a", new Identity("before", null))));
         world.cluster.indices.put("a", new FakeIndex("a", "foreign", 1, Map.of()));
         assertEnded(world, "False", "IndexConflict", "another client has created index a since the check");
         assertThat(world.cluster.restores).isZero();
     }
 
-    /** Elasticsearch would restore into a closed index, whoever made it. */
+    /** Elasticsearch would restore into any closed index, even one of another client. */
     @Test
-    void anIndexThatIsMadeInTheLastMomentIsNotOverwritten() {
+    void anIndexCreatedAtTheLastMomentIsNotOverwritten() {
         RestoreWorld world = world(new CheckedCluster() {
-            private int looks;
+            private int listings;
 
             @Override
             public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
-                if (++looks == 2) {
+                if (++listings == 2) {
                     FakeIndex foreign = new FakeIndex("a", "foreign", 1, Map.of());
                     foreign.open = false;
                     indices.put("a", foreign);
@@ -347,7 +350,7 @@ class RestoreWorkflowTest {
                 return super.indices(expressions);
             }
         });
-        world.at(Step.Preparing, Scenes.preparing(Map.of("a", new Identity("before", null))));
+        world.at(Step.Preparing, RestoreFixtures.preparing(Map.of("a", new Identity("before", null))));
         assertEnded(world, "False", "IndexConflict", "another client has created index a since the check");
         assertThat(world.written)
                 .extracting(RestoreStatus::waitingFor)
@@ -356,9 +359,9 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void anIndexOfUnknownOriginEndsIt() {
+    void anIndexOfUnknownOriginFailsTheRestore() {
         RestoreWorld world = world();
-        world.at(Step.Preparing, Scenes.preparing(Map.of()));
+        world.at(Step.Preparing, RestoreFixtures.preparing(Map.of()));
         world.cluster.indices.put("a", new FakeIndex("a", "unknown", 1, Map.of()));
         assertEnded(world, "False", "IndexOriginUnknown", "index a was restored from a snapshot");
         assertThat(world.cluster.restores).isZero();
@@ -378,9 +381,9 @@ class RestoreWorkflowTest {
         assertThat(world.cluster.restores).isEqualTo(1);
     }
 
-    /** U1: the operator did not take this snapshot, so it does not know the aliases before. */
+    /** U1: the operator did not take this snapshot, so it does not know the aliases in advance. */
     @Test
-    void twoWriteIndicesOfAnAliasEndItWithTheAliasAndTheWayOut() {
+    void twoWriteIndicesFailTheRestoreWithTheAliasAndTheFix() {
         RestoreWorld world = world();
         world.cluster.stored.get("a").aliases.put("u1", true);
         FakeIndex writer = new FakeIndex("u1-000002", "w", 1, Map.of());
@@ -410,16 +413,16 @@ class RestoreWorkflowTest {
         RestoreWorld restarting = world();
         restarting.counts = world.counts;
         restarting.stopAfter(60);
-        assertThat(restarting.restore()).as("the node may only be restarted").isFalse();
+        assertThat(restarting.restore()).as("a matching node may be restarting").isFalse();
         assertThat(restarting.succeeded().getStatus()).isEqualTo("Unknown");
         assertThat(restarting.succeeded().getReason()).isEqualTo("NoMatchingNode");
-        restarting.cluster.features = Scenes.features(Map.of("temp", "hot"));
+        restarting.cluster.features = RestoreFixtures.features(Map.of("temp", "hot"));
         restarting.stopAfter(3600);
         assertEnded(restarting, "True", "Verified", "8 documents in 2 indices");
 
         RestoreWorld matching = world();
         matching.counts = world.counts;
-        matching.cluster.features = Scenes.features(Map.of("temp", "hot"));
+        matching.cluster.features = RestoreFixtures.features(Map.of("temp", "hot"));
         assertEnded(matching, "True", "Verified", "8 documents in 2 indices");
     }
 
@@ -435,7 +438,7 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void aRefusalForGoodEndsIt() {
+    void aPermanentRefusalFailsTheRestore() {
         assertEnded(
                 world(refusing("snapshot_restore_exception", "more than one write index", 1)),
                 "False",
@@ -451,7 +454,7 @@ class RestoreWorkflowTest {
                 "snapshot_in_progress_exception",
                 "repository_missing_exception"
             })
-    void aRefusalForNowIsWaitedFor(String type) {
+    void aTemporaryRefusalIsRetried(String type) {
         RestoreWorld world = world(refusing(type, "wait", 2));
         assertEnded(world, "True", "Verified", "8 documents");
         assertThat(world.written).extracting(RestoreStatus::waitingFor).contains(type + ": wait");
@@ -476,7 +479,7 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void settingsThatAreRefusedCostTimeAndNothingElse() {
+    void refusedTemporarySettingsDoNotFailTheRestore() {
         RestoreWorld world = world(new CheckedCluster() {
             @Override
             public Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
@@ -487,7 +490,7 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void whatCannotBePutBackIsTriedAgain() {
+    void aRefusedResetOfSettingsIsRetried() {
         RestoreWorld world = world(new CheckedCluster() {
             @Override
             public Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
@@ -518,16 +521,16 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void aShardThatIsGivenUpEndsIt() {
+    void aFailedShardFailsTheRestore() {
         assertEnded(
-                copying(FakeIndex.Shard.GIVEN_UP),
+                copying(FakeIndex.Shard.ALLOCATION_FAILED),
                 "False",
                 "RestoreFailed",
                 "Elasticsearch could not restore shard 0 of a: a file is corrupt");
     }
 
     @Test
-    void anIndexThatIsDeletedEndsIt() {
+    void aDeletedIndexFailsTheRestore() {
         RestoreWorld world = copying(FakeIndex.Shard.WAITING);
         world.cluster.indices.remove("a");
         assertEnded(world, "False", "RestoreFailed", "an index was deleted during the restore");
@@ -544,14 +547,14 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void aDocumentThatIsMissingIsToldWithBothNumbers() {
+    void aMissingDocumentIsReportedWithBothCounts() {
         RestoreWorld world = lackingADocument();
         assertEnded(world, "False", "CountMismatch", "index a has 2 documents and should have 3");
         assertThat(world.kubernetes.objects).containsOnlyKeys("back-mismatches");
     }
 
     @Test
-    void aConfigMapOfSomebodyElseIsLeftAlone() {
+    void aConfigMapOfAnotherOwnerIsNotChanged() {
         RestoreWorld world = lackingADocument();
         HasMetadata foreign = new ConfigMapBuilder()
                 .withNewMetadata()
@@ -564,15 +567,15 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void withoutVerificationItSaysSo() {
+    void withoutVerificationTheResultIsNotVerified() {
         assertEnded(lackingADocument("verification: None"), "True", "NotVerified", "restored. The documents were not");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Counts", "CountsAndSamples"})
-    void withoutWordOfTheComparisonItDidNotSucceed(String verification) {
+    void withoutARecordedComparisonTheRestoreFails(String verification) {
         RestoreWorld world = world("verification: " + verification);
-        world.at(Step.PuttingBack, Scenes.made());
+        world.at(Step.PuttingBack, RestoreFixtures.made());
         assertEnded(world, "False", "NotCounted", "restored, but the documents were not compared");
     }
 
@@ -604,7 +607,7 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    void theNumbersOfARunningClusterAreCompared() {
+    void theCountsOfARunningClusterAreCompared() {
         assertEnded(comparedWith(3), "True", "Verified", "8 documents");
         assertEnded(comparedWith(4), "False", "CountMismatch", "index a has 3 documents and should have 4");
         RestoreWorld gone = comparedWith(3);
@@ -615,11 +618,11 @@ class RestoreWorkflowTest {
     @Test
     void aClusterThatDoesNotAnswerIsWaitedFor() {
         RestoreWorld world = comparedWith(3);
-        world.other.isSilent = true;
+        world.other.isUnreachable = true;
         runFor(world, 60);
         assertThat(world.status().step()).isEqualTo(Step.Verifying);
         assertThat(world.status().waitingFor()).isEqualTo("spec.compareWith: no answer");
-        world.other.isSilent = false;
+        world.other.isUnreachable = false;
         world.stopAfter(600);
         assertEnded(world, "True", "Verified", "8 documents");
     }

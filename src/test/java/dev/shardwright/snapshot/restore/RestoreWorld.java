@@ -28,8 +28,8 @@ import java.util.TreeMap;
 
 /** A Restore, its cluster, and what it refers to, in virtual time. One shard is copied after another. */
 class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements RestoreReferences {
-    static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(Views.SITE);
-    private static final ClusterEndpoint OTHER = new ClusterEndpoint("ns/other", Views.SITE.target());
+    static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(RestoreResources.ENDPOINT);
+    private static final ClusterEndpoint OTHER = new ClusterEndpoint("ns/other", RestoreResources.ENDPOINT.target());
 
     final CheckedCluster cluster;
     /** The cluster of spec.compareWith. */
@@ -37,10 +37,10 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
 
     final FakeConfigMaps kubernetes = new FakeConfigMaps(operator);
     final List<String> leftBehind = new ArrayList<>();
-    Optional<Snapshot> snapshot = Optional.of(Views.snapshot("True"));
-    Optional<SnapshotRepository> repository = Optional.of(Views.repository("True"));
+    Optional<Snapshot> snapshot = Optional.of(RestoreResources.snapshot("True"));
+    Optional<SnapshotRepository> repository = Optional.of(RestoreResources.repository("True"));
     Optional<Counts> counts = Optional.empty();
-    ClusterResolver.Lookup site = FOUND;
+    ClusterResolver.Lookup clusterLookup = FOUND;
     boolean isClusterGone;
 
     RestoreWorld(CheckedCluster cluster, String... spec) {
@@ -49,25 +49,25 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     }
 
     RestoreWorld(CheckedCluster cluster, long seed, String... spec) {
-        super(new SimulatedOperator(cluster.clock, seed), Views.restore(spec));
+        super(new SimulatedOperator(cluster.clock, seed), RestoreResources.restore(spec));
         this.cluster = cluster;
         cluster.mayChange = () -> status().startedAt() != null;
         copyShards();
     }
 
     private void copyShards() {
-        clock.after(stepOfShards(), () -> {
+        clock.after(shardStepMillis(), () -> {
             cluster.copyShards();
             copyShards();
         });
     }
 
-    /** How long it takes until the next shard makes a step, in milliseconds. */
-    int stepOfShards() {
+    /** The time until the next shard changes its state, in milliseconds. */
+    int shardStepMillis() {
         return 1_000;
     }
 
-    /** Its snapshot has 3 documents in index a and 5 in index b. */
+    /** Adds two indices to the snapshot: a with 3 documents, and b with 5. */
     final void storeTwoIndices() {
         Map<String, IndexCount> expected = new TreeMap<>();
         Map.of("a", 3, "b", 5).forEach((name, documents) -> {
@@ -79,7 +79,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
             expected.put(
                     name,
                     IndexCount.exactly(new DocumentCount(index.uuid, documents, documents))
-                            .remembering(index.documents.values().stream()
+                            .withSamples(index.documents.values().stream()
                                     .map(Sample::of)
                                     .toList()));
         });
@@ -92,14 +92,14 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
         return run(run -> new RestoreWorkflow(run, this, clusters(), own));
     }
 
-    /** Runs the workflow of a deleted one. */
+    /** Runs the deletion workflow. */
     final boolean delete() {
         return run(run -> new RestoreDeletion(run, this, clusters(), (restore, what) -> leftBehind.add(what)));
     }
 
     private TargetClusters clusters() {
-        DataApi connection = operator.reach(cluster);
-        return new TargetClusters(where -> where.equals(OTHER) ? operator.reach(other) : connection);
+        DataApi connection = operator.clientFor(cluster);
+        return new TargetClusters(where -> where.equals(OTHER) ? operator.clientFor(other) : connection);
     }
 
     final RestoreStatus status() {
@@ -110,9 +110,9 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
         return status().conditions().getFirst();
     }
 
-    /** Continues from such a status. */
+    /** Sets the status to this step and record, so that the workflow continues from there. */
     final void at(RestoreStatus.Step step, RestoreRecord record) {
-        resource = Views.with(
+        resource = RestoreResources.with(
                 resource,
                 RestoreStatus.none().toBuilder()
                         .step(step)
@@ -133,7 +133,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
 
     @Override
     public ClusterResolver.Lookup cluster(Restore restore, Place place) {
-        return site;
+        return clusterLookup;
     }
 
     @Override

@@ -23,17 +23,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SampleComparisonTest {
     private static final DocumentKey KEY = new DocumentKey("1", Optional.of("x"));
     private static final Document DOCUMENT = document(7, 1, "ab");
-    private static final IndexCount EXACT = Scenes.exactly(3);
+    private static final IndexCount EXACT = RestoreFixtures.exactly(3);
     private static final IndexCount WRITTEN = new IndexCount("x", 1, 3L, 3L, 2L, 4L, null, null);
 
     private static Document document(long seqNo, long term, String content) {
         return new Document(KEY, seqNo, term, content.repeat(32));
     }
 
-    private static SampleComparison compare(IndexCount should, Outcome<Documents> found) {
+    private static SampleComparison compare(IndexCount expectedCount, Outcome<Documents> found) {
         return SampleComparison.of(
                 Map.of("a", "r-a"),
-                new Counts("s", List.of(), Map.of("a", should)),
+                new Counts("s", List.of(), Map.of("a", expectedCount)),
                 found == null ? Map.of() : Map.of("r-a", found));
     }
 
@@ -58,8 +58,8 @@ class SampleComparisonTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void aDocumentIsComparedUnlessItWasWrittenAgain(
-            String name, IndexCount should, Outcome<Documents> found, int compared, String words) {
-        SampleComparison comparison = compare(should.remembering(List.of(Sample.of(DOCUMENT))), found);
+            String name, IndexCount expectedCount, Outcome<Documents> found, int compared, String words) {
+        SampleComparison comparison = compare(expectedCount.withSamples(List.of(Sample.of(DOCUMENT))), found);
         assertThat(comparison.compared()).isEqualTo(compared);
         assertThat(comparison.unknown()).isEmpty();
         if (words == null) {
@@ -73,20 +73,23 @@ class SampleComparisonTest {
     }
 
     @Test
-    void whatCouldNotBeReadIsUnknown() {
-        IndexCount should = EXACT.remembering(List.of(Sample.of(DOCUMENT)));
-        assertThat(compare(should, null).unknown()).hasSize(1);
-        assertThat(compare(should, new Outcome.Refused<>(new ErrorResponse(400, "closed", "why", List.of(), List.of())))
+    void unreadableDocumentsAreUnknown() {
+        IndexCount expectedCount = EXACT.withSamples(List.of(Sample.of(DOCUMENT)));
+        assertThat(compare(expectedCount, null).unknown()).hasSize(1);
+        assertThat(compare(
+                                expectedCount,
+                                new Outcome.Refused<>(new ErrorResponse(400, "closed", "why", List.of(), List.of())))
                         .unknown())
                 .singleElement()
                 .satisfies(m -> assertThat(m.message()).isEqualTo("closed: why"));
     }
 
     @Test
-    void anIndexOfWhichNothingIsRememberedIsUnknownUnlessItIsEmpty() {
+    void anIndexWithoutSamplesIsUnknownUnlessItIsEmpty() {
         assertThat(compare(EXACT, null).unknown()).hasSize(1);
-        assertThat(compare(EXACT.remembering(List.of()), null).unknown()).hasSize(1);
-        assertThat(compare(Scenes.exactly(0).remembering(List.of()), null).unknown())
+        assertThat(compare(EXACT.withSamples(List.of()), null).unknown()).hasSize(1);
+        assertThat(compare(RestoreFixtures.exactly(0).withSamples(List.of()), null)
+                        .unknown())
                 .isEmpty();
     }
 
@@ -94,7 +97,7 @@ class SampleComparisonTest {
     void differencesMakeTheRestoreFail() {
         Comparison counts = new Comparison(3, 1, List.of(), List.of(), List.of(), SampleComparison.NONE);
         assertThat(counts.agrees()).isTrue();
-        Comparison differ = counts.with(compare(EXACT.remembering(List.of(Sample.of(DOCUMENT))), read()));
+        Comparison differ = counts.with(compare(EXACT.withSamples(List.of(Sample.of(DOCUMENT))), read()));
         assertThat(differ.agrees()).isFalse();
         assertThat(differ.reason()).isEqualTo(SnapshotReason.DocumentMismatch);
         assertThat(differ.describe()).isEqualTo("index r-a: document 1 is missing");

@@ -9,13 +9,13 @@ import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Changes touch what they mean, and nothing else of its name. */
+/** A change applies only to the recorded index, and not to another index with the same name. */
 class SettingsChangeTest {
     private static final Identity MINE = new Identity("a1", null);
     private static final Identity OTHER = new Identity("a2", null);
 
     private final CheckedCluster cluster = new CheckedCluster();
-    private final TargetCluster calls = Scenes.calls(cluster);
+    private final TargetCluster targetCluster = RestoreFixtures.targetCluster(cluster);
     private final FakeIndex index = new FakeIndex("a", "a1", 1, Map.of("index.number_of_replicas", "1"));
 
     SettingsChangeTest() {
@@ -33,56 +33,59 @@ class SettingsChangeTest {
 
     @Test
     void settingsAreSet() {
-        assertThat(wanting(MINE).apply(calls)).isEmpty();
+        assertThat(wanting(MINE).apply(targetCluster)).isEmpty();
         assertThat(index.settings).containsEntry("index.number_of_replicas", "0");
     }
 
     @Test
-    void settingsOfAnotherIndexAreLeftAlone() {
-        assertThat(wanting(OTHER).apply(calls)).isEmpty();
+    void settingsOfAnotherIndexAreNotChanged() {
+        assertThat(wanting(OTHER).apply(targetCluster)).isEmpty();
         assertThat(cluster.changes).isEmpty();
     }
 
     @Test
-    void whatIsSoAlreadyIsNotDoneAgain() {
-        wanting(MINE).apply(calls);
-        wanting(MINE).apply(calls);
+    void settingsThatAlreadyMatchAreNotSentAgain() {
+        wanting(MINE).apply(targetCluster);
+        wanting(MINE).apply(targetCluster);
         assertThat(cluster.changes).hasSize(1);
     }
 
     @Test
-    void whatWasNotSetIsTakenAwayAgain() {
+    void aSettingThatWasNotSetBeforeIsRemoved() {
         index.settings.putAll(Map.of("index.number_of_replicas", "0", "index.refresh_interval", "-1"));
-        new SettingsChange(Map.of("a", new RestoredIndex(MINE, Scenes.originals())), Map.of(), SettingsChange.Scope.All)
-                .apply(calls);
+        new SettingsChange(
+                        Map.of("a", new RestoredIndex(MINE, RestoreFixtures.originals())),
+                        Map.of(),
+                        SettingsChange.Scope.All)
+                .apply(targetCluster);
         assertThat(index.settings).isEqualTo(Map.of("index.number_of_replicas", "1"));
     }
 
     @Test
-    void anIndexWithABlockIsNotHurried() {
+    void anIndexWithABlockIsSkipped() {
         index.settings.put("index.blocks.read_only", "true");
-        assertThat(wanting(MINE).apply(calls)).isEmpty();
+        assertThat(wanting(MINE).apply(targetCluster)).isEmpty();
         assertThat(cluster.changes).isEmpty();
     }
 
     @Test
-    void anIndexThatIsGoneNeedsNothing() {
+    void aDeletedIndexIsSkipped() {
         cluster.indices.clear();
-        assertThat(wanting(MINE).apply(calls)).isEmpty();
+        assertThat(wanting(MINE).apply(targetCluster)).isEmpty();
     }
 
     @Test
     void aRecordIsUndoneInFull() {
         index.open = false;
-        RestoreRecord record = Scenes.preparing(Map.of("a", MINE));
-        record.undo().apply(calls);
+        RestoreRecord record = RestoreFixtures.preparing(Map.of("a", MINE));
+        record.undo().apply(targetCluster);
         assertThat(index.open).isTrue();
     }
 
     @Test
     void anotherIndexIsNotOpened() {
         index.open = false;
-        Scenes.preparing(Map.of("a", OTHER)).undo().apply(calls);
+        RestoreFixtures.preparing(Map.of("a", OTHER)).undo().apply(targetCluster);
         assertThat(index.open).isFalse();
         assertThat(cluster.changes).isEmpty();
     }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Snapshots of tests. */
+/** Creates SnapshotInfos for tests. */
 final class Snapshots {
     private Snapshots() {}
 
-    /** A whole one. */
+    /** A complete snapshot. */
     static SnapshotInfo of(List<String> indices) {
         return with(SnapshotInfo.State.SUCCESS, indices, List.of(), List.of(), "8.19.21");
     }
 
-    /** One that lacks these shards. */
+    /** A partial snapshot that lacks these shards. */
     static SnapshotInfo without(List<FailedShard> shards, List<String> indices) {
         SnapshotInfo whole = of(indices);
         return new SnapshotInfo(

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TemporarySettingsTest {
     @Test
-    void theyAreTextsWithTheirWholeName() {
+    void settingsBecomeStringsWithTheIndexPrefix() {
         assertThat(TemporarySettings.of(Map.of("number_of_replicas", 0, "index.refresh_interval", "-1")))
                 .containsExactly(Map.entry("index.number_of_replicas", "0"), Map.entry("index.refresh_interval", "-1"));
     }
@@ -28,20 +28,20 @@ class TemporarySettingsTest {
                 "query.default_field",
                 "blocks.write"
             })
-    void whatCannotBePutBackIsRefused(String key) {
+    void settingsThatCannotBeResetAreRefused(String key) {
         assertThat(TemporarySettings.problem(Map.of(key, 1)).orElse("nothing"))
                 .isEqualTo("spec.indexSettings: " + key + " cannot be changed during a restore: remove it");
     }
 
     @Test
-    void nestedOnesAreRefused() {
+    void nestedSettingsAreRefused() {
         assertThat(TemporarySettings.problem(Map.of("translog", Map.of("durability", "async"))))
                 .isPresent();
         assertThat(TemporarySettings.problem(Map.of("x", List.of(1)))).isPresent();
     }
 
     @Test
-    void othersAreFine() {
+    void otherSettingsAreAccepted() {
         assertThat(TemporarySettings.problem(
                         Map.of("translog.durability", "async", "number_of_replicas", 0, "y", true)))
                 .isEmpty();

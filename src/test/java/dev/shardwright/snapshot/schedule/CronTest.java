@@ -40,7 +40,7 @@ class CronTest {
             @yearly          | Etc/UTC       | 2026-11-22T05:00:00Z | 2027-01-01T00:00:00Z
             @annually        | Etc/UTC       | 2026-11-22T05:00:00Z | 2027-01-01T00:00:00Z
             """)
-    void comesNext(String expression, String zone, Instant after, Instant next) {
+    void computesTheNextTime(String expression, String zone, Instant after, Instant next) {
         assertThat(cron(expression, zone).next(after)).contains(next);
     }
 
@@ -52,12 +52,12 @@ class CronTest {
             0 2 * * *  | Europe/Berlin | 2026-11-22T01:00:00Z     | 2026-11-22T01:00:00Z
             0 0 29 2 * | Etc/UTC       | 2026-11-22T00:00:00Z     | 2024-02-29T00:00:00Z
             """)
-    void cameLast(String expression, String zone, Instant upTo, Instant last) {
+    void computesTheLastTime(String expression, String zone, Instant upTo, Instant last) {
         assertThat(cron(expression, zone).last(upTo)).contains(last);
     }
 
     @Test
-    void timeThatTheClockSkipsComesOnceAtTheChange() {
+    void timeSkippedByDaylightSavingRunsOnceAtTheChange() {
         Cron cron = cron("30 2 * * *", "Europe/Berlin");
         assertThat(times(cron, "2026-03-28T00:00:00Z", "2026-03-31T00:00:00Z"))
                 .containsExactly(
@@ -67,7 +67,7 @@ class CronTest {
     }
 
     @Test
-    void severalSkippedTimesAreOne() {
+    void severalSkippedTimesRunOnce() {
         assertThat(times(cron("*/20 * * * *", "Europe/Berlin"), "2026-03-29T00:30:00Z", "2026-03-29T01:30:00Z"))
                 .containsExactly(
                         Instant.parse("2026-03-29T00:40:00Z"),
@@ -76,7 +76,7 @@ class CronTest {
     }
 
     @Test
-    void timeThatTheClockDoublesComesOnceTheFirstTime() {
+    void timeRepeatedByDaylightSavingRunsOnlyTheFirstTime() {
         Cron cron = cron("30 2 * * *", "Europe/Berlin");
         assertThat(times(cron, "2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z"))
                 .containsExactly(Instant.parse("2026-10-25T00:30:00Z"), Instant.parse("2026-10-26T01:30:00Z"));
@@ -93,7 +93,7 @@ class CronTest {
                 "0 2 * * 1#2", "5-1-2 * * * *", "*/0 * * * *", "0 2 * * * 2026", "1,,2 * * * *", "0\t2 * *",
                         "TZ=UTC 0 2 * * *"
             })
-    void whatIsNotUnderstoodIsToldWithFieldAndWayOut(String expression) {
+    void invalidExpressionIsReportedWithTheFieldAndAnExample(String expression) {
         Cron.Reading reading = Cron.read("spec.drill.schedule", expression, "Etc/UTC");
         assertThat(reading.cron()).isEmpty();
         assertThat(reading.problem().orElseThrow())
@@ -103,7 +103,7 @@ class CronTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0 0 30 2 *", "0 0 31 4,6,9,11 *"})
-    void dayThatNeverComesIsAFlaw(String expression) {
+    void dateThatDoesNotExistIsInvalid(String expression) {
         assertThat(Cron.read("spec.schedule", expression, "Etc/UTC").problem().orElseThrow())
                 .startsWith("spec.schedule:")
                 .contains("matches no date");
@@ -111,16 +111,16 @@ class CronTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Europe/Atlantis", "local", "", "+25:00"})
-    void unknownTimeZoneIsAFlaw(String zone) {
+    void unknownTimeZoneIsInvalid(String zone) {
         assertThat(Cron.read("spec.schedule", "0 2 * * *", zone).problem().orElseThrow())
                 .startsWith("spec.timeZone: " + zone)
                 .contains("Europe/Berlin");
     }
 
-    /** Whatever the expression, the zone and the time: the times are those that the fields name, each once. */
+    /** For random expressions, zones and start times, each time that matches the fields occurs exactly once. */
     @Test
     @Tag("simulation")
-    void timesAreThoseThatTheFieldsName() {
+    void timesMatchTheFields() {
         Random random = new Random(20261122);
         List<String> zones = List.of(
                 "Etc/UTC",
@@ -162,7 +162,7 @@ class CronTest {
         }
     }
 
-    /** The five fields as sets of numbers, or all. */
+    /** The five cron fields as lists of numbers. An empty list allows all values. */
     private record Fields(List<List<Integer>> allowed) {
         static Fields random(Random random) {
             int[][] ranges = {{0, 59}, {0, 23}, {1, 31}, {1, 12}, {0, 6}};
@@ -183,7 +183,7 @@ class CronTest {
             return new Fields(fields);
         }
 
-        boolean name(LocalDateTime t) {
+        boolean matches(LocalDateTime t) {
             boolean day = allows(2, t.getDayOfMonth());
             boolean weekday = allows(4, t.getDayOfWeek().getValue() % 7);
             boolean both = !allowed.get(2).isEmpty() && !allowed.get(4).isEmpty();
@@ -197,7 +197,7 @@ class CronTest {
             return allowed.get(field).isEmpty() || allowed.get(field).contains(value);
         }
 
-        /** Every minute that a wall clock could ever show is looked at. */
+        /** Computes the expected times by testing every minute of local time. */
         TreeSet<Instant> times(ZoneId zone, Instant from, Instant until) {
             TreeSet<Instant> times = new TreeSet<>();
             LocalDateTime end = LocalDateTime.ofInstant(until, zone).plusDays(2);
@@ -206,7 +206,7 @@ class CronTest {
                     .withSecond(0)
                     .withNano(0);
             for (; t.isBefore(end); t = t.plusMinutes(1)) {
-                if (name(t)) {
+                if (matches(t)) {
                     Instant at = zone.getRules().getValidOffsets(t).isEmpty()
                             ? zone.getRules().getTransition(t).getInstant()
                             : t.atZone(zone).withEarlierOffsetAtOverlap().toInstant();

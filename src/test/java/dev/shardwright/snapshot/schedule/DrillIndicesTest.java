@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a drill left is told by where shards came from; what is not its own is never deleted. */
+/** The indices of a drill are recognized by the recovery source of their shards. Other indices are never deleted. */
 class DrillIndicesTest {
-    private final DrillIndices drill = new DrillIndices(Sites.cluster(api()), "backups", "nightly-1-abc", "drill-");
+    private final DrillIndices drill =
+            new DrillIndices(ScheduleClusters.cluster(api()), "backups", "nightly-1-abc", "drill-");
     private final List<IndexDetails> indices = new ArrayList<>();
     private final List<ShardRecovery> recoveries = new ArrayList<>();
     private final List<DataStreamInfo> streams = new ArrayList<>();
@@ -34,7 +35,7 @@ class DrillIndicesTest {
     private String silent = "";
 
     @BeforeEach
-    void others() {
+    void addOtherIndices() {
         index("logs", null, null);
         index("orders", "nightly-1-abc", "orders");
     }
@@ -54,7 +55,7 @@ class DrillIndicesTest {
     }
 
     @Test
-    void dataStreamThatSomebodyWroteToIsDoubtful() {
+    void dataStreamWithANewBackingIndexIsDoubtful() {
         index(".ds-drill-web-000001", "nightly-1-abc", ".ds-web-000001");
         index(".ds-drill-web-000002", null, null);
         streams.add(new DataStreamInfo("drill-web", List.of(".ds-drill-web-000001", ".ds-drill-web-000002")));
@@ -90,9 +91,9 @@ class DrillIndicesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"indices", "dataStreams", "recoveries", "snapshot"})
-    void withoutACompleteAnswerNothingIsDeleted(String question) {
+    void withoutACompleteAnswerNothingIsDeleted(String request) {
         index("drill-logs", "nightly-1-abc", "logs");
-        silent = question;
+        silent = request;
         assertThatThrownBy(drill::delete).isInstanceOf(WaitingException.class);
         assertThat(deleted).isEmpty();
     }
@@ -118,7 +119,7 @@ class DrillIndicesTest {
     }
 
     @Test
-    void deletionThatFailsEndsThere() {
+    void deletionStopsAtTheFirstFailure() {
         index("drill-logs", "nightly-1-abc", "logs");
         index("drill-more", "nightly-1-abc", "more");
         silent = "deleteIndex";
@@ -149,7 +150,7 @@ class DrillIndicesTest {
         return drill.find();
     }
 
-    /** An index, and where its shard came from; without a snapshot (null) it was written here. */
+    /** Adds an index that was restored from the snapshot {@code from}; if that is null, it was created locally. */
     private void index(String name, String from, String original) {
         indices.add(new IndexDetails(
                 name, "u-" + name, true, false, Optional.empty(), 8_190_000, 1, 0, List.of(), Map.of()));
@@ -185,7 +186,7 @@ class DrillIndicesTest {
                 Map.of());
     }
 
-    /** Answers what these tasks ask; anything else fails the test. */
+    /** Answers the expected requests. Any other request fails the test. */
     private DataApi api() {
         return (DataApi) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DataApi.class}, (proxy, method, arguments) -> {
@@ -196,27 +197,27 @@ class DrillIndicesTest {
                 });
     }
 
-    private Reply<?> answer(String question, Object[] arguments) {
-        return switch (question) {
-            case "indices" -> granted(List.copyOf(indices));
+    private Reply<?> answer(String request, Object[] arguments) {
+        return switch (request) {
+            case "indices" -> accepted(List.copyOf(indices));
             case "dataStreams" -> Reply.answer(List.copyOf(streams));
             case "recoveries" ->
-                granted(recoveries.stream()
+                accepted(recoveries.stream()
                         .filter(r -> ((List<?>) arguments[0]).contains(r.index()))
                         .toList());
-            case "snapshot" -> granted(snapshot);
+            case "snapshot" -> accepted(snapshot);
             case "deleteIndex" -> deleted("index " + arguments[0]);
             case "deleteDataStream" -> deleted("stream " + arguments[0]);
-            default -> throw new AssertionError("nobody should ask for " + question);
+            default -> throw new AssertionError("unexpected request " + request);
         };
     }
 
     private Reply<Outcome<Deletion>> deleted(String what) {
         deleted.add(what);
-        return granted(Deletion.DELETED);
+        return accepted(Deletion.DELETED);
     }
 
-    private static <T> Reply<Outcome<T>> granted(T value) {
+    private static <T> Reply<Outcome<T>> accepted(T value) {
         return Reply.answer(new Outcome.Accepted<>(value));
     }
 }

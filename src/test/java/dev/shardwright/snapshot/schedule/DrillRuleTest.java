@@ -50,7 +50,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void newestGoodSnapshotIsRestoredUnderOtherNames() {
+    void newestSuccessfulSnapshotIsRestoredUnderOtherNames() {
         Scene scene = ready(SCRATCH);
         assertThat(scene.settled("2026-11-22T04:59:59Z").change()).isEmpty();
         Restore restore = created(Restore.class, scene.settled(DUE));
@@ -69,7 +69,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void drillIsMadeOnceWhateverBecomesOfItsRestore() {
+    void drillRunsOnceEvenIfItsRestoreIsDeleted() {
         Scene scene = ready(SCRATCH);
         Restore restore = scene.drill(DUE, RUN);
         assertThat(scene.settled(NOW).change()).isEmpty();
@@ -86,7 +86,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void drillThatIsNewlyAskedForBeginsWithTimesFromThenOn() {
+    void newDrillScheduleAppliesOnlyToLaterTimes() {
         Scene scene = ready(Scene.NIGHTLY);
         scene.spec(SCRATCH);
         assertThat(scene.settled("2026-11-22T05:30:00Z").change()).isEmpty();
@@ -94,7 +94,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void withoutAGoodSnapshotTheDrillIsLeftOutAndTold() {
+    void withoutASuccessfulSnapshotTheDrillIsSkippedAndReported() {
         Scene scene = ready(SCRATCH);
         scene.snapshots.removeIf(s -> !s.getMetadata().getName().endsWith("030000"));
         assertThat(scene.settled(DUE).change()).isEmpty();
@@ -104,7 +104,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void drillThatOverlapsWithTheOneBeforeIsLeftOut() {
+    void drillThatOverlapsWithThePreviousOneIsSkipped() {
         Scene scene = ready(SCRATCH);
         scene.drill("2026-11-21T05:00:00Z", "nightly-20261121-020000");
         assertThat(scene.settled(NOW).change()).isEmpty();
@@ -152,7 +152,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void restoreThatHasNotEndedIsNoProof() {
+    void unfinishedRestoreIsNotAProof() {
         Scene scene = ready(SCRATCH);
         end(scene.drill(DUE, RUN), "2026-11-22T05:01:00Z", null, "True", "Verified");
         scene.settled(LATER);
@@ -196,9 +196,9 @@ class DrillRuleTest {
         assertThat(scene.settled(LATER).change()).get().isInstanceOf(DeleteIndices.class);
     }
 
-    /** The answer of another cluster would be wrong. */
+    /** A request to another cluster would give a wrong answer. */
     @Test
-    void withoutARepositoryOfItsClusterNothingIsAsked() {
+    void repositoryOfAnotherClusterIsNotUsedToDeleteIndices() {
         Scene scene = ready(SCRATCH);
         end(scene.drill(DUE, RUN), "False", "CountMismatch");
         scene.repository("clusterRef: {name: other}\nfs: {location: /backups}\n", "True");
@@ -207,7 +207,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void whileIndicesCannotBeDeletedTheNextDrillIsSkippedAndSnapshotsGoOn() {
+    void whileIndicesCannotBeDeletedTheNextDrillIsSkippedAndSnapshotsContinue() {
         Scene scene = ready(SCRATCH);
         end(scene.drill(DUE, RUN), "True", "Verified");
         String change = scene.settled(LATER).change().orElseThrow().name();
@@ -226,23 +226,23 @@ class DrillRuleTest {
         assertThat(scene.settled("2026-11-23T05:00:30Z").change()).isPresent();
     }
 
-    /** It met an index of that name in the preflight: that one is somebody else's. */
+    /** The preflight check found an index with that name. That index belongs to another client. */
     @Test
-    void drillThatNeverStartedLeftNothing() {
+    void drillThatNeverStartedNeedsNoCleanup() {
         Scene scene = ready(SCRATCH);
         end(scene.drill(DUE, RUN), null, "2026-11-22T05:30:00Z", "False", "IndexExists");
         assertThat(scene.settled(LATER).change()).isEmpty();
     }
 
     @Test
-    void drillThatGoesOnIsNotClearedAway() {
+    void runningDrillIsNotCleanedUp() {
         Scene scene = ready(SCRATCH);
         end(scene.drill(DUE, RUN), "2026-11-22T05:01:00Z", null, "Unknown", "Restoring");
         assertThat(scene.settled(LATER).change()).isEmpty();
     }
 
     @Test
-    void drillThatWasTakenOutOfTheSpecIsStillClearedAway() {
+    void drillThatWasRemovedFromTheSpecIsStillCleanedUp() {
         Scene scene = ready(SCRATCH);
         end(scene.drill(DUE, RUN), "True", "Verified");
         scene.spec(Scene.NIGHTLY);
@@ -270,7 +270,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void restoreOfSomebodyElseIsNoDrill() {
+    void restoreOfAnotherOwnerIsNotADrill() {
         Scene scene = ready(SCRATCH);
         Restore restore = end(scene.drill("2026-11-21T05:00:00Z", RUN), "True", "Verified");
         restore.getMetadata().getOwnerReferences().getFirst().setUid("another-schedule");
@@ -279,7 +279,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void throwAwayDrillMakesItsPlacesAndTakesThemAway() {
+    void throwAwayDrillCreatesAndDeletesItsClusterAndRepository() {
         Scene scene = ready(THROW_AWAY);
         Restore restore = created(Restore.class, scene.settled(DUE));
         assertThat(restore.getSpec().clusterRef().name()).isEqualTo("nightly-drill");
@@ -322,7 +322,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void placesGoWhenAPersonDeletesTheRestore() {
+    void throwAwayClusterIsDeletedWhenAUserDeletesTheRestore() {
         Scene scene = ready(THROW_AWAY);
         Restore restore = scene.drill(DUE, RUN);
         scene.clusters.add(scene.identify(created(ElasticCluster.class, scene.settled(NOW)), "nightly-drill"));
@@ -331,7 +331,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void clusterOfSomebodyElseIsNeverTouched() {
+    void clusterOfAnotherOwnerIsNeverChanged() {
         Scene scene = ready(THROW_AWAY);
         scene.cluster("nightly-drill");
         assertThat(scene.settled(DUE).change()).isEmpty();
@@ -347,7 +347,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void withoutTheRightToCreateClustersDrillsAreLeftOutAndNothingElse() {
+    void withoutPermissionToCreateClustersOnlyDrillsAreSkipped() {
         Scene scene = ready(THROW_AWAY);
         scene.mayDrill = false;
         assertThat(scene.settled(DUE).change()).isEmpty();
@@ -355,7 +355,7 @@ class DrillRuleTest {
         assertThat(scene.condition("Ready").getMessage()).contains("drills are skipped", "deploy/drill-clusters");
         assertThat(scene.condition("Ready").getStatus()).isEqualTo("True");
 
-        // The right was taken away after a drill had begun: what cannot be deleted holds up no snapshot.
+        // The permission was revoked during a drill. A cluster that cannot be deleted delays no snapshot.
         scene.clusters.add(scene.identify(
                 TemporaryCluster.create(scene.schedule, scene.clusters.getFirst(), Scene.at(DUE)), "nightly-drill"));
         assertThat(scene.settled(NOW).change()).isEmpty();
@@ -363,7 +363,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void clusterIsNotMadeAgainOnceTheRestoreHasStarted() {
+    void clusterIsNotCreatedAgainOnceTheRestoreHasStarted() {
         Scene scene = ready(THROW_AWAY);
         end(scene.drill(DUE, RUN), "2026-11-22T05:01:00Z", null, "Unknown", "Restoring");
         assertThat(scene.settled(NOW).change()).isEmpty();
@@ -374,7 +374,7 @@ class DrillRuleTest {
             external: {url: https://es.example.org}\\nfs: {location: /backups} | needs a repository with clusterRef
             clusterRef: {name: gone}\\nfs: {location: /backups}                | the ElasticCluster of the repository does not exist
             """)
-    void throwAwayDrillNeedsAModel(String repository, String why) {
+    void throwAwayDrillNeedsAnElasticClusterToCopy(String repository, String why) {
         Scene scene = ready(THROW_AWAY);
         scene.repository(repository.replace("\\n", "\n"), "True");
         assertThat(scene.settled(DUE).change()).isEmpty();
@@ -382,7 +382,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void snapshotOfADrillThatGoesOnIsNotDeletedByRetention() {
+    void snapshotOfARunningDrillIsNotDeletedByRetention() {
         Scene scene = ready(SCRATCH);
         scene.spec(SCRATCH + "retention: {maxCount: 1}");
         scene.snapshots.removeFirst();
@@ -401,7 +401,7 @@ class DrillRuleTest {
     }
 
     @Test
-    void brokenDrillScheduleStopsNoBackup() {
+    void invalidDrillScheduleDoesNotStopBackups() {
         Scene scene = ready(SCRATCH.replace("0 5 * * *", "every day"));
         assertThat(scene.settled("2026-11-23T02:00:00Z").change()).isPresent();
         assertThat(scene.condition("Ready").getMessage()).startsWith("spec.drill.schedule:");

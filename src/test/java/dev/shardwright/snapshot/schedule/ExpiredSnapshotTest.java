@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Retention at the repository itself: what is there counts, and not what a Snapshot says. */
+/** Deletion of expired snapshots. The content of the repository decides, not the status of the Snapshot. */
 class ExpiredSnapshotTest {
     private final FakeElasticsearch cluster = new FakeElasticsearch();
-    private final ExpiredSnapshot old = new ExpiredSnapshot(Sites.cluster(cluster), "backups", "old", "uid-1");
+    private final ExpiredSnapshot old =
+            new ExpiredSnapshot(ScheduleClusters.cluster(cluster), "backups", "old", "uid-1");
 
     ExpiredSnapshotTest() {
         cluster.repositories.put("backups", new RepositoryInfo("fs", Optional.empty(), Map.of()));
@@ -24,7 +25,8 @@ class ExpiredSnapshotTest {
     }
 
     private void take(String name, String uid) {
-        cluster.snapshots.put(name, new FakeSnapshot(name, Map.of(SnapshotMetadata.UID, uid), Scene.MADE, Scene.MADE));
+        cluster.snapshots.put(
+                name, new FakeSnapshot(name, Map.of(SnapshotMetadata.UID, uid), Scene.CREATED, Scene.CREATED));
     }
 
     @Test
@@ -35,14 +37,14 @@ class ExpiredSnapshotTest {
     }
 
     @Test
-    void theSnapshotOfAnotherStays() {
+    void aSnapshotWithAnotherUidIsKept() {
         take("old", "uid-3");
         assertThat(old.delete(Optional.of("new"))).isEqualTo(ExpiredSnapshot.Result.TakenForAnother);
         assertThat(cluster.snapshots).containsOnlyKeys("old", "new");
     }
 
     @Test
-    void nothingIsRemovedOnceTheNewestGoodSnapshotIsGone() {
+    void nothingIsRemovedIfTheNewestSuccessfulSnapshotIsMissing() {
         cluster.snapshots.remove("new");
         assertThatThrownBy(() -> old.delete(Optional.of("new")))
                 .isInstanceOf(WaitingException.class)

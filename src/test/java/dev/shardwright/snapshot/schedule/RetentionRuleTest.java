@@ -24,7 +24,7 @@ class RetentionRuleTest {
         return new Scene(NIGHTLY + "suspend: true\nretention: " + retention);
     }
 
-    /** The days of November whose snapshots go, in this order. */
+    /** The days of November whose snapshots are deleted, in the order of deletion. */
     private static List<Integer> deleted(Scene scene) {
         List<Integer> days = new ArrayList<>();
         for (SchedulePlan plan = scene.settled(NOW); plan.change().isPresent(); plan = scene.settled(NOW)) {
@@ -56,7 +56,7 @@ class RetentionRuleTest {
             {maxAge: 83h}                          | 18
             {maxCount: 1, minCount: 3}             | 18,19
             """)
-    void goodOnesGoOldestFirst(String retention, String days) {
+    void successfulSnapshotsAreDeletedOldestFirst(String retention, String days) {
         Scene scene = scene(retention);
         for (int day : List.of(20, 18, 22, 19, 21)) {
             scene.good(day(day));
@@ -67,7 +67,7 @@ class RetentionRuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{maxCount: 1}", "{maxAge: 1h}", "{maxAge: 1h, minCount: 0, maxCount: 1}"})
-    void newestGoodOneStaysWhateverFailsAfterIt(String retention) {
+    void newestSuccessfulSnapshotIsKeptAfterAnyNumberOfFailures(String retention) {
         Scene scene = scene(retention);
         scene.good(day(2));
         for (int day = 3; day < 20; day++) {
@@ -88,7 +88,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void newestPartialOneStaysUntilThereIsANewerGoodOne() {
+    void newestPartialSnapshotIsKeptUntilANewerOneSucceeds() {
         Scene scene = scene("{maxCount: 1}");
         scene.good(day(2));
         scene.partial(day(3));
@@ -102,7 +102,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void unknownOutcomeIsNeitherGoodNorEverDeleted() {
+    void snapshotWithUnknownOutcomeIsNeitherCountedNorDeleted() {
         Scene scene = scene("{maxCount: 1, maxAge: 1h}");
         scene.good(day(2));
         scene.ended(day(3), "Unknown", "Odd");
@@ -116,7 +116,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void oneThatIsBeingDeletedProtectsNobody() {
+    void terminatingSnapshotDoesNotCountAsKept() {
         Scene scene = scene("{maxCount: 1}");
         scene.good(day(2));
         scene.good(day(3));
@@ -130,7 +130,7 @@ class RetentionRuleTest {
                 "snapshotRef: {name: nightly-20261102-020000}",
                 "repositoryRef: {name: backups}\nsnapshot: taken-02"
             })
-    void oneThatARestoreReadsStaysUntilItHasEnded(String spec) {
+    void snapshotThatARestoreReadsIsKeptUntilTheRestoreEnds(String spec) {
         Scene scene = scene("{maxCount: 1}");
         Snapshot read = scene.good(day(2));
         read.setStatus(read.getStatus().toBuilder().snapshot("taken-02").build());
@@ -139,12 +139,12 @@ class RetentionRuleTest {
         Restore restore = scene.restore("mine", spec);
         assertThat(deleted(scene)).containsExactly(3);
         deleting(restore);
-        assertThat(deleted(scene)).as("it may still read").isEmpty();
+        assertThat(deleted(scene)).as("the Restore may still read it").isEmpty();
         Scene.end(restore, "False", "CountMismatch");
         assertThat(deleted(scene)).containsExactly(2);
     }
 
-    /** Looked for in the present repository they would be missing, and only the record of them would be deleted. */
+    /** The operator would not find them in the current repository, and would delete only their Snapshot resources. */
     @Test
     void snapshotsInARepositoryThatTheScheduleNamedEarlierStay() {
         Scene scene = scene("{maxCount: 1}");
@@ -158,7 +158,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void whatCannotBeReadAsAWholeStays() {
+    void snapshotWithUnreadableFieldsIsKept() {
         Scene scene = scene("{maxCount: 1}");
         for (int day : List.of(2, 3)) {
             scene.good(day(day)).getMetadata().setAdditionalProperty("unreadable", List.of("spec.deletionPolicy"));
@@ -170,7 +170,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void whatIsNotThisSchedulesIsNeverDeletedNorCounted() {
+    void snapshotsNotOfThisScheduleAreNeitherDeletedNorCounted() {
         Scene scene = scene("{maxCount: 1}");
         scene.good(day(2)).getMetadata().getLabels().clear();
         scene.good(day(3)).getMetadata().getAnnotations().clear();
@@ -184,7 +184,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void oneWhoseTimeIsYetToComeIsLeftAloneAndProtectsNobody() {
+    void snapshotScheduledInTheFutureIsNeitherDeletedNorCounted() {
         Scene scene = scene("{maxCount: 1}");
         scene.good(day(2));
         scene.good(day(3));
@@ -194,7 +194,7 @@ class RetentionRuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"forever", "0d", "30m", "99999999999999999d", "-1d", "30"})
-    void ageThatIsNotUnderstoodDeletesNothingAtAll(String age) {
+    void invalidMaxAgeDeletesNothing(String age) {
         Scene scene = scene("{maxCount: 1, maxAge: \"" + age + "\"}");
         scene.good(day(2));
         scene.good(day(3));
@@ -221,21 +221,23 @@ class RetentionRuleTest {
     }
 
     @Test
-    void whatHasBegunIsEndedWhateverRetentionSaysByThen() {
+    void startedDeletionCompletesEvenWithoutRetention() {
         Scene scene = new Scene(NIGHTLY + "suspend: true");
         scene.good(day(2));
         Scene.expired(scene.good(day(3)), "Retention");
         Restore restore = scene.restore("mine", "snapshotRef: {name: nightly-20261103-020000}");
-        assertThat(deleted(scene)).as("it is read").isEmpty();
-        assertThat(scene.written().kept()).as("it may be gone").isEqualTo(1);
+        assertThat(deleted(scene)).as("a Restore reads it").isEmpty();
+        assertThat(scene.written().kept())
+                .as("the expired snapshot may already be deleted")
+                .isEqualTo(1);
         assertThat(scene.written().lastSuccess().name()).isEqualTo("nightly-20261102-020000");
         Scene.end(restore, "True", "Verified");
         assertThat(deleted(scene)).containsExactly(3);
     }
 
-    /** Somebody has deleted the newer ones meanwhile. */
+    /** A user has deleted the newer snapshots in the meantime. */
     @Test
-    void whatHasBegunIsNotEndedWhileNoOtherGoodOneIsLeft() {
+    void startedDeletionWaitsWhileNoOtherSuccessfulSnapshotExists() {
         Scene scene = scene("{maxCount: 1}");
         Scene.expired(scene.good(day(2)), "Retention");
         scene.failed(day(3));
@@ -245,7 +247,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void snapshotTakenForAnotherOneStaysAndHoldsUpNothing() {
+    void snapshotTakenForAnotherResourceIsKeptAndBlocksNoDeletion() {
         Scene scene = scene("{maxCount: 1}");
         Scene.expired(scene.good(day(2)), "TakenForAnother");
         scene.good(day(3));
@@ -254,7 +256,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void looksAgainWhenTheNextOneIsTooOld() {
+    void requeuesWhenTheNextSnapshotExpires() {
         Scene scene = scene("{maxAge: 20d}");
         scene.good(day(3));
         scene.good(day(4));
@@ -264,7 +266,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void brokenScheduleStopsNoRetention() {
+    void invalidScheduleDoesNotStopRetention() {
         Scene scene = scene("{maxCount: 1}");
         scene.good(day(2));
         scene.good(day(3));

@@ -16,7 +16,7 @@ class RunRuleTest {
     private static final String NAME = "nightly-20261122-020000";
     private static final String NOW = "2026-11-22T02:00:05Z";
 
-    /** The run of the night before went well, and is in the books. */
+    /** A scene in which the run of the previous night succeeded and is recorded in the status. */
     private static Scene ready(String spec) {
         Scene scene = new Scene(spec);
         scene.good(LAST);
@@ -41,11 +41,15 @@ class RunRuleTest {
     }
 
     @Test
-    void runCountsAsDealtWithWhenItsSnapshotIsSeen() {
+    void runIsRecordedWhenItsSnapshotIsSeen() {
         Scene scene = ready(NIGHTLY);
         assertThat(created(scene.settled(NOW))).isEqualTo(NAME);
-        assertThat(scene.written().lastScheduled()).as("not made yet").isEqualTo(LAST);
-        assertThat(created(scene.settled(NOW))).as("killed before it was made").isEqualTo(NAME);
+        assertThat(scene.written().lastScheduled())
+                .as("the Snapshot is not created yet")
+                .isEqualTo(LAST);
+        assertThat(created(scene.settled(NOW)))
+                .as("the operator was killed before it created the Snapshot")
+                .isEqualTo(NAME);
         scene.begun(DUE);
         SchedulePlan killedBeforeTheStatus = scene.plan(NOW);
         assertThat(killedBeforeTheStatus.change()).isEmpty();
@@ -53,7 +57,7 @@ class RunRuleTest {
     }
 
     @Test
-    void snapshotThatAPersonDeletedIsNotMadeAgain() {
+    void snapshotThatAUserDeletedIsNotCreatedAgain() {
         Scene scene = ready(NIGHTLY);
         Snapshot snapshot = scene.begun(DUE);
         scene.settled(NOW);
@@ -63,7 +67,7 @@ class RunRuleTest {
     }
 
     @Test
-    void lostStatusBringsNoSecondRun() {
+    void lostStatusCausesNoSecondRun() {
         Scene scene = ready(NIGHTLY);
         scene.begun(DUE);
         scene.schedule.setStatus(null);
@@ -72,7 +76,7 @@ class RunRuleTest {
     }
 
     @Test
-    void newScheduleRunsForNoTimeBeforeItsCreation() {
+    void newScheduleIgnoresTimesBeforeItsCreation() {
         Scene scene = new Scene(NIGHTLY);
         assertThat(scene.settled("2026-11-02T01:59:59Z").change()).isEmpty();
         assertThat(scene.written().lastMissed()).isNull();
@@ -80,15 +84,15 @@ class RunRuleTest {
     }
 
     @Test
-    void runIsMadeThatWasDueBeforeTheOperatorFirstSawTheSchedule() {
+    void runStartsThatWasDueBeforeTheFirstReconcile() {
         assertThat(created(new Scene(NIGHTLY).settled("2026-11-02T09:00:00Z"))).isEqualTo("nightly-20261102-020000");
     }
 
     @Test
-    void ofSeveralMissedRunsOnlyTheLatestIsMadeAndTheOthersAreTold() {
+    void onlyTheLatestMissedRunStartsAndTheOthersAreReported() {
         Scene scene = ready(NIGHTLY);
         SchedulePlan plan = scene.plan("2026-11-25T09:00:00Z");
-        assertThat(plan.change()).as("first the books").isEmpty();
+        assertThat(plan.change()).as("the status is written first").isEmpty();
         assertThat(plan.again()).contains(Scene.at("2026-11-25T09:00:00Z"));
         assertThat(created(scene.settled("2026-11-25T09:00:00Z"))).isEqualTo("nightly-20261125-020000");
         assertThat(scene.written().lastMissed().name()).isEqualTo("nightly-20261124-020000");
@@ -110,7 +114,7 @@ class RunRuleTest {
     }
 
     @Test
-    void suspendedScheduleMakesNoRunAndForgetsNone() {
+    void suspendedScheduleStartsTheLatestMissedRunOnlyWhenResumed() {
         Scene scene = ready(NIGHTLY + "suspend: true");
         SchedulePlan plan = scene.settled("2026-11-24T09:00:00Z");
         assertThat(plan.change()).isEmpty();
@@ -122,9 +126,9 @@ class RunRuleTest {
         assertThat(created(scene.settled("2026-11-24T09:00:00Z"))).isEqualTo("nightly-20261124-020000");
     }
 
-    @ParameterizedTest(name = "{0} with {1} under way: {2}")
+    @ParameterizedTest(name = "{0} with {1} running: {2}")
     @CsvSource({"Forbid,0,true", "Forbid,1,false", "Allow,1,true", "Allow,9,true", "Allow,10,false"})
-    void runWaitsForNobodyAndIsLeftOutWhenTooManyHaveNotEnded(String policy, int underWay, boolean runs) {
+    void runIsSkippedAndNotQueuedWhenTooManyAreUnfinished(String policy, int underWay, boolean runs) {
         Scene scene = new Scene("concurrencyPolicy: " + policy + "\n" + NIGHTLY.replace("0 2 * * *", "'@hourly'"));
         for (int i = 0; i < underWay; i++) {
             scene.begun("2026-11-22T%02d:00:00Z".formatted(i));
@@ -140,21 +144,21 @@ class RunRuleTest {
     }
 
     @Test
-    void snapshotThatIsBeingDeletedHoldsNoRunUp() {
+    void terminatingSnapshotDoesNotBlockARun() {
         Scene scene = ready(NIGHTLY);
         deleting(scene.begun("2026-11-21T10:00:00Z"));
         assertThat(created(scene.settled(NOW))).isEqualTo(NAME);
     }
 
     @Test
-    void snapshotOfUnknownOutcomeThatHasEndedHoldsNoRunUp() {
+    void finishedSnapshotWithUnknownOutcomeDoesNotBlockARun() {
         Scene scene = ready(NIGHTLY);
         scene.ended("2026-11-21T10:00:00Z", "Unknown", "Odd");
         assertThat(created(scene.settled(NOW))).isEqualTo(NAME);
     }
 
     @Test
-    void clockThatGoesBackDoesNothingTwice() {
+    void noRunIsRepeatedWhenTheClockGoesBack() {
         Scene scene = ready(NIGHTLY);
         Snapshot snapshot = scene.begun(DUE);
         scene.settled(NOW);
@@ -171,7 +175,7 @@ class RunRuleTest {
             schedule: 30 1 * * *
             schedule: 0 2 * * *\\ntimeZone: America/New_York
             """)
-    void afterAChangeOnlyTimesFromThenOnCount(String change) {
+    void changedScheduleAppliesOnlyToLaterTimes(String change) {
         Scene scene = ready(NIGHTLY);
         scene.spec(NIGHTLY.replace("schedule: 0 2 * * *", change.replace("\\n", "\n")));
         assertThat(scene.settled("2026-11-23T00:00:00Z").change()).isEmpty();
@@ -188,7 +192,7 @@ class RunRuleTest {
     }
 
     @Test
-    void invalidScheduleMakesNoRun() {
+    void invalidScheduleStartsNoRun() {
         Scene scene = ready(NIGHTLY);
         scene.spec(NIGHTLY.replace("0 2 * * *", "0 26 * * *"));
         assertThat(scene.settled(NOW).change()).isEmpty();
@@ -198,7 +202,7 @@ class RunRuleTest {
     }
 
     @Test
-    void nameThatSomebodyElseHasIsLeftAloneAndTold() {
+    void foreignSnapshotWithTheSameNameIsReportedAndNotChanged() {
         Scene scene = ready(NIGHTLY);
         Snapshot theirs = scene.begun(DUE);
         theirs.getMetadata().setLabels(null);
@@ -207,14 +211,14 @@ class RunRuleTest {
     }
 
     @Test
-    void runsOfAnotherNamespaceAreNobodysBusiness() {
+    void runsOfAnotherNamespaceAreIgnored() {
         Scene scene = ready(NIGHTLY);
         scene.begun(DUE).getMetadata().setNamespace("other");
         assertThat(created(scene.settled(NOW))).isEqualTo(NAME);
     }
 
     @Test
-    void scheduleMadeAgainTakesOnTheSnapshotsThatAreThere() {
+    void recreatedScheduleAdoptsExistingSnapshots() {
         Scene scene = ready(NIGHTLY);
         scene.good(DUE);
         scene.schedule.setStatus(null);
@@ -224,7 +228,7 @@ class RunRuleTest {
     }
 
     @Test
-    void missingRepositoryHoldsNoSnapshotUp() {
+    void missingRepositoryDoesNotBlockARun() {
         Scene scene = ready(NIGHTLY);
         scene.repositories.clear();
         assertThat(created(scene.settled(NOW))).isEqualTo(NAME);

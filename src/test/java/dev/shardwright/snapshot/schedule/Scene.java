@@ -23,9 +23,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A namespace with a schedule called nightly, made at {@link #MADE}, and what belongs to it. */
+/** A namespace with the schedule "nightly", created at {@link #CREATED}, and its related resources. */
 final class Scene {
-    static final Instant MADE = at("2026-11-01T12:00:00Z");
+    static final Instant CREATED = at("2026-11-01T12:00:00Z");
     static final String NIGHTLY = """
             schedule: 0 2 * * *
             template: {spec: {repositoryRef: {name: backups}}}
@@ -46,7 +46,7 @@ final class Scene {
     Scene(String spec) {
         identify(schedule, "nightly");
         schedule.getMetadata().setUid("schedule-uid");
-        schedule.getMetadata().setCreationTimestamp(MADE.toString());
+        schedule.getMetadata().setCreationTimestamp(CREATED.toString());
         schedule.getMetadata().setGeneration(1L);
         spec(spec);
         repository("clusterRef: {name: es}\nfs: {location: /backups}\n", "True");
@@ -127,7 +127,7 @@ final class Scene {
                 .build();
     }
 
-    /** Retention has chosen it, and says so on it. */
+    /** Adds the condition Expired, as retention does before it deletes a snapshot. */
     static Snapshot expired(Snapshot snapshot, String reason) {
         List<Condition> conditions = new ArrayList<>(snapshot.getStatus().conditions());
         conditions.add(condition("Expired", "True", reason));
@@ -144,7 +144,7 @@ final class Scene {
         return restore;
     }
 
-    /** It began, and ended so. */
+    /** Sets the status of a Restore that has started and has finished with this result. */
     static Restore end(Restore restore, String succeeded, String reason) {
         return end(restore, "2026-11-22T05:01:00Z", "2026-11-22T05:30:00Z", succeeded, reason);
     }
@@ -161,7 +161,7 @@ final class Scene {
         return restore;
     }
 
-    /** A Restore of somebody else. */
+    /** A Restore that does not belong to the schedule. */
     Restore restore(String name, String spec) {
         Restore restore = identify(new Restore(), name);
         restore.setSpec(Serialization.unmarshal(spec, RestoreSpec.class));
@@ -178,7 +178,7 @@ final class Scene {
                 .build();
     }
 
-    /** As the API server would keep it. */
+    /** Sets the namespace, the name and a new UID. */
     <T extends HasMetadata> T identify(T object, String name) {
         if (object.getMetadata() == null) {
             object.setMetadata(new ObjectMetaBuilder().build());
@@ -203,7 +203,7 @@ final class Scene {
         return SchedulePlan.of(view(), at(now));
     }
 
-    /** Plans until the status is written and says the same again. */
+    /** Plans and writes the status until the status no longer changes. */
     SchedulePlan settled(String now) {
         for (int i = 0; i < 5; i++) {
             SchedulePlan plan = plan(now);
@@ -212,7 +212,7 @@ final class Scene {
             }
             write(plan);
         }
-        throw new AssertionError("the status does not come to rest: " + schedule.getStatus());
+        throw new AssertionError("the status keeps changing: " + schedule.getStatus());
     }
 
     void write(SchedulePlan plan) {

@@ -56,9 +56,9 @@ class ScheduleStatusTest {
     }
 
     @Test
-    void newScheduleProtectsNobodyYet() {
+    void newScheduleIsNotProtectedYet() {
         Scene scene = new Scene(NIGHTLY);
-        scene.settled(Scene.MADE.toString());
+        scene.settled(Scene.CREATED.toString());
         assertThat(scene.condition("Protected").getStatus()).isEqualTo("False");
         assertThat(scene.condition("Protected").getReason()).isEqualTo("NoRunYet");
         assertThat(scene.condition("Ready").getReason()).isEqualTo("Scheduled");
@@ -66,7 +66,7 @@ class ScheduleStatusTest {
     }
 
     @Test
-    void withTheLastGoodSnapshotItsProtectionGoes() {
+    void protectionEndsWhenTheLastSuccessfulSnapshotIsDeleted() {
         Scene scene = scene("failed failed good");
         scene.settled(NOW);
         scene.snapshots.removeLast();
@@ -90,7 +90,7 @@ class ScheduleStatusTest {
     }
 
     @Test
-    void repositoryThatGoesOrOnlyReadsIsNotReady() {
+    void terminatingOrReadOnlyRepositoryIsNotReady() {
         Scene scene = scene("good good good");
         Scene.deleting(scene.repositories.getFirst());
         scene.settled(NOW);
@@ -101,7 +101,7 @@ class ScheduleStatusTest {
     }
 
     @Test
-    void tellsTheNewestOfEachKind() {
+    void reportsTheLastSuccessAndTheLastFailure() {
         Scene scene = scene("failed good begun");
         scene.settled(NOW);
         SnapshotScheduleStatus status = scene.written();
@@ -115,31 +115,31 @@ class ScheduleStatusTest {
         scene.snapshots.removeFirst();
         scene.settled(NOW);
         assertThat(scene.written().lastFailure())
-                .as("is known although it is gone")
+                .as("the failure is still reported after its Snapshot is deleted")
                 .isEqualTo(status.lastFailure());
     }
 
     @Test
-    void sameInputGivesTheSameStatusAndConditionsKeepTheirTurn() {
+    void sameInputGivesTheSameStatusAndConditionsKeepTheirTransitionTime() {
         Scene scene = scene("good good good");
         scene.settled(NOW);
         SnapshotScheduleStatus before = scene.written();
         assertThat(scene.plan("2026-11-22T18:00:00Z").status()).isEqualTo(before);
         scene.failed("2026-11-23T02:00:00Z");
         scene.settled("2026-11-23T04:00:00Z");
-        Condition turned = scene.condition("Protected");
-        assertThat(turned.getLastTransitionTime()).isEqualTo("2026-11-23T04:00:00Z");
+        Condition changed = scene.condition("Protected");
+        assertThat(changed.getLastTransitionTime()).isEqualTo("2026-11-23T04:00:00Z");
         assertThat(scene.condition("Ready").getLastTransitionTime()).isEqualTo(NOW);
         scene.failed("2026-11-24T02:00:00Z");
         scene.settled("2026-11-24T04:00:00Z");
-        assertThat(scene.condition("Protected").getLastTransitionTime()).isEqualTo(turned.getLastTransitionTime());
+        assertThat(scene.condition("Protected").getLastTransitionTime()).isEqualTo(changed.getLastTransitionTime());
     }
 
-    @ParameterizedTest(name = "template says {0}: {1}")
+    @ParameterizedTest(name = "template has {0}: {1}")
     @CsvSource(
             nullValues = "none",
             value = {"'',none", "'deletionPolicy: Retain',Retain", "'deletionPolicy: Delete',none"})
-    void noSnapshotIsMadeWithThePolicyDelete(String policy, SnapshotDeletion expected) {
+    void noSnapshotIsCreatedWithThePolicyDelete(String policy, SnapshotDeletion expected) {
         Scene scene = new Scene("""
                 schedule: 0 2 * * *
                 template:

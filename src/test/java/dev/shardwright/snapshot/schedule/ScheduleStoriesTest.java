@@ -11,8 +11,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Short lives of schedules, with all that can happen to them: see {@link Story} for what must hold in each.
- * {@code -Dschedule.stories=5000} tells more of them.
+ * Short stories of schedules with random events: see {@link Story} for the guarantees. {@code -Dschedule.stories=5000}
+ * runs more.
  */
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
@@ -23,10 +23,10 @@ class ScheduleStoriesTest {
     void guaranteesHoldInEveryStory() {
         Map<Story.Event, Integer> happened = new EnumMap<>(Story.Event.class);
         for (long seed = 1; seed <= STORIES; seed++) {
-            new Story(seed).tell().forEach(event -> happened.merge(event, 1, Integer::sum));
+            new Story(seed).simulate().forEach(event -> happened.merge(event, 1, Integer::sum));
         }
         if (Stories.ALL) {
-            assertThat(happened.keySet()).as("chance reaches everything").contains(Story.Event.values());
+            assertThat(happened.keySet()).as("every event occurs in some story").contains(Story.Event.values());
         }
     }
 }

@@ -26,7 +26,7 @@ class ScheduleWorld extends SimulatedResource<SnapshotSchedule, SnapshotSchedule
     final FakeElasticsearch cluster;
     final Map<String, ScheduleView.Failure> failures = new HashMap<>();
     /** The clock of the host, which can be changed. */
-    Instant now = Scene.MADE;
+    Instant now = Scene.CREATED;
     /** When the workflow runs again if nothing changes. */
     Instant due = now;
 
@@ -39,7 +39,7 @@ class ScheduleWorld extends SimulatedResource<SnapshotSchedule, SnapshotSchedule
 
     /** Runs the workflow until there is nothing to do now. */
     void reconcile() {
-        TargetClusters clusters = new TargetClusters(site -> operator.reach(cluster));
+        TargetClusters clusters = new TargetClusters(endpoint -> operator.clientFor(cluster));
         run(run -> new ScheduleWorkflow(run, this, clusters, failures));
     }
 
@@ -82,7 +82,7 @@ class ScheduleWorld extends SimulatedResource<SnapshotSchedule, SnapshotSchedule
 
     @Override
     public ClusterResolver.Lookup cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
-        return Sites.FOUND;
+        return ScheduleClusters.FOUND;
     }
 
     @Override

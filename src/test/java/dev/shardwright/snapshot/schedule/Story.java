@@ -19,8 +19,8 @@ import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
-import dev.shardwright.fakes.SimulatedOperator.Fate;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
@@ -39,8 +39,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One story: the real workflow of a schedule, a clock, an operator that is killed between any two requests, people, a cluster
- * that sometimes does not answer, and Snapshots and Restores that end well or not. The guarantees are checked at each change.
+ * One story with the real workflow of a schedule. The clock jumps, the operator is killed between requests, users
+ * interfere, the cluster sometimes does not answer, and Snapshots and Restores succeed or fail. The guarantees are
+ * checked at each change.
  */
 final class Story extends ScheduleWorld {
     /** What can happen. */
@@ -50,32 +51,32 @@ final class Story extends ScheduleWorld {
         GOOD,
         BAD,
         DELETED_BY_RETENTION,
-        DELETED_BY_A_PERSON,
+        DELETED_BY_A_USER,
         EDITED,
         SUSPENDED,
         KILLED,
         SILENT,
         OUTDATED,
-        AWAY,
+        OPERATOR_DOWN,
         CLOCK_WENT_BACK,
         STATUS_LOST,
         DRILL,
         PROOF,
         DRILL_FAILED,
         SCRATCH_DELETED,
-        PLACES_DELETED
+        DRILL_RESOURCES_DELETED
     }
 
     private static final Duration STEP = Duration.ofMinutes(5);
-    /** The longest way from one rest to the next: books, change, and these for a backlog of deletions. */
-    private static final int PASSES = 400;
+    /** The most iterations until the workflow is idle: status writes and changes, even for a backlog of deletions. */
+    private static final int MAX_ITERATIONS = 400;
 
     private static final List<String> TIMES = List.of("0 * * * *", "*/20 * * * *", "0 */3 * * *", "30 2 * * *");
 
     private final long seed;
     private final Random random;
     private final Set<Event> events = EnumSet.noneOf(Event.class);
-    /** How often a Snapshot was made for a time, as long as the operator could know of the one before. */
+    /** How often the Snapshot of each run was created, as long as the operator could know about the earlier one. */
     private final Map<String, Integer> made = new HashMap<>();
 
     private final Set<String> settledRuns = new HashSet<>();
@@ -86,7 +87,7 @@ final class Story extends ScheduleWorld {
     /** Whether something has changed since the last reconcile. */
     private boolean isChanged;
 
-    private int passes;
+    private int iterations;
     private final Set<String> foreign = new TreeSet<>();
 
     Story(long seed) {
@@ -98,28 +99,28 @@ final class Story extends ScheduleWorld {
         this.seed = seed;
         this.random = random;
         cluster.story = this;
-        operator.fates = this::fate;
+        operator.outcomes = this::outcome;
         cluster.add(new FakeIndex("orders-2026", "theirs", 1, Map.of()));
-        stranger("orders-by-hand");
-        Snapshot labelled = stranger("labelled-by-hand");
+        addForeignSnapshot("orders-by-hand");
+        Snapshot labelled = addForeignSnapshot("labelled-by-hand");
         labelled.getMetadata().setLabels(Map.of("shardwright.dev/schedule", "nightly"));
         labelled.getMetadata().setAnnotations(Map.of("shardwright.dev/scheduled-at", "2026-11-01T01:00:00Z"));
-        labelled.setStatus(Scene.status(Scene.MADE.toString(), Scene.condition("Succeeded", "True", "Succeeded")));
-        if (chance(10)) {
+        labelled.setStatus(Scene.status(Scene.CREATED.toString(), Scene.condition("Succeeded", "True", "Succeeded")));
+        if (random(10)) {
             scene.cluster("nightly-drill");
         }
     }
 
-    /** Tells it; fails with the seed when a guarantee is broken. */
-    Set<Event> tell() {
+    /** Runs the story and returns the events that occurred. Fails with the seed if a guarantee is violated. */
+    Set<Event> simulate() {
         int steps = 40 + random.nextInt(120);
         for (int i = 0; i < steps; i++) {
             now = now.plus(STEP.multipliedBy(1 + random.nextInt(6)));
-            accident();
-            world();
-            passes();
+            disturb();
+            advanceSnapshotsAndRestores();
+            reconcileIfDue();
         }
-        calm();
+        checkEndState();
         return events;
     }
 
@@ -155,7 +156,7 @@ final class Story extends ScheduleWorld {
         };
     }
 
-    private void accident() {
+    private void disturb() {
         int what = random.nextInt(40);
         isChanged |= what < 9;
         switch (what) {
@@ -169,7 +170,7 @@ final class Story extends ScheduleWorld {
             }
             case 2 -> {
                 now = now.plus(Duration.ofHours(random.nextInt(30)));
-                events.add(Event.AWAY);
+                events.add(Event.OPERATOR_DOWN);
             }
             case 3 -> {
                 now = now.minus(Duration.ofMinutes(random.nextInt(200)));
@@ -177,7 +178,7 @@ final class Story extends ScheduleWorld {
             }
             case 4 -> {
                 scene.schedule.setStatus(null);
-                // Only the status knows of the time of a Snapshot that is gone.
+                // Only the status records the time of a deleted Snapshot.
                 made.keySet().removeIf(name -> !exists(name));
                 settledRuns.clear();
                 events.add(Event.STATUS_LOST);
@@ -187,23 +188,23 @@ final class Story extends ScheduleWorld {
                     Snapshot gone = pick(scene.snapshots);
                     if (!foreign.contains(name(gone))) {
                         scene.snapshots.remove(gone);
-                        events.add(Event.DELETED_BY_A_PERSON);
+                        events.add(Event.DELETED_BY_A_USER);
                     }
                 }
             }
-            case 7 -> scene.restores.removeIf(r -> chance(3));
+            case 7 -> scene.restores.removeIf(r -> random(3));
             case 8 ->
-                scene.repository("clusterRef: {name: es}\nfs: {location: /backups}\n", chance(2) ? "True" : "False");
+                scene.repository("clusterRef: {name: es}\nfs: {location: /backups}\n", random(2) ? "True" : "False");
             default -> {}
         }
     }
 
-    /** Snapshots and Restores go on, each in its own time. */
-    private void world() {
+    /** Lets random Snapshots and Restores start or finish. */
+    private void advanceSnapshotsAndRestores() {
         for (Snapshot snapshot : scene.snapshots) {
-            if (snapshot.getStatus() == null && chance(3) && !foreign.contains(name(snapshot))) {
-                boolean good = chance(2);
-                String reason = good ? "Succeeded" : oddEnd();
+            if (snapshot.getStatus() == null && random(3) && !foreign.contains(name(snapshot))) {
+                boolean good = random(2);
+                String reason = good ? "Succeeded" : failureReason();
                 snapshot.setStatus(
                         Scene.status(now.toString(), Scene.condition("Succeeded", good ? "True" : "False", reason))
                                 .toBuilder()
@@ -219,15 +220,15 @@ final class Story extends ScheduleWorld {
             }
         }
         for (Restore restore : scene.restores) {
-            if (restore.getStatus() == null && chance(4)) {
+            if (restore.getStatus() == null && random(4)) {
                 Scene.end(restore, now.toString(), null, "Unknown", "Restoring");
                 isChanged = true;
                 if (restore.getSpec().rename() != null) {
                     restored("a-" + name(restore));
                     restored("b-" + name(restore));
                 }
-            } else if (restore.getStatus() != null && restore.getStatus().finishedAt() == null && chance(3)) {
-                boolean proof = chance(2);
+            } else if (restore.getStatus() != null && restore.getStatus().finishedAt() == null && random(3)) {
+                boolean proof = random(2);
                 Scene.end(
                         restore,
                         restore.getStatus().startedAt(),
@@ -250,13 +251,13 @@ final class Story extends ScheduleWorld {
         index.remembered = true;
     }
 
-    private String oddEnd() {
-        return chance(2) ? "Failed" : "Partial";
+    private String failureReason() {
+        return random(2) ? "Failed" : "Partial";
     }
 
     /** Reconciles until there is nothing to do now, or the operator is killed. Events bring the caches up to date. */
-    private void passes() {
-        isOutdated = !isCalm && chance(5);
+    private void reconcileIfDue() {
+        isOutdated = !isCalm && random(5);
         if (isOutdated) {
             events.add(Event.OUTDATED);
             reconcile();
@@ -270,7 +271,7 @@ final class Story extends ScheduleWorld {
     @Override
     void reconcile() {
         isChanged = isOutdated;
-        passes = 0;
+        iterations = 0;
         cache = isOutdated ? cache : objects();
         super.reconcile();
         cache = objects();
@@ -283,8 +284,9 @@ final class Story extends ScheduleWorld {
     @Override
     public void sleep(Duration time) {
         assertThat(time).as("seed %s", seed).isPositive();
-        if (++passes > PASSES) {
-            throw new AssertionError("no rest, seed " + seed + " at " + now + ": " + scene.written());
+        if (++iterations > MAX_ITERATIONS) {
+            throw new AssertionError(
+                    "the workflow does not become idle, seed " + seed + " at " + now + ": " + scene.written());
         }
         if (isOutdated || time.compareTo(Duration.ofSeconds(1)) > 0) {
             if (!isOutdated) {
@@ -306,23 +308,23 @@ final class Story extends ScheduleWorld {
      * The operator can be killed at each request. A cluster sometimes does not answer, although it has done what was
      * requested.
      */
-    private Fate fate(Receiver receiver) {
+    private RequestOutcome outcome(Receiver receiver) {
         boolean isKubernetes = receiver == Receiver.Kubernetes;
-        if (chance(isCalm ? 200 : isKubernetes ? 20 : 60)) {
+        if (random(isCalm ? 200 : isKubernetes ? 20 : 60)) {
             events.add(Event.KILLED);
             failures.clear();
             isChanged = true;
-            return chance(2) ? Fate.KilledBefore : Fate.KilledAfter;
+            return random(2) ? RequestOutcome.KilledBefore : RequestOutcome.KilledAfter;
         }
         if (isKubernetes || isCalm) {
-            return Fate.Answered;
+            return RequestOutcome.Answered;
         }
-        now = chance(10) ? now.plus(STEP) : now;
-        if (chance(12)) {
+        now = random(10) ? now.plus(STEP) : now;
+        if (random(12)) {
             events.add(Event.SILENT);
-            return Fate.LostAfter;
+            return RequestOutcome.LostAfter;
         }
-        return Fate.Answered;
+        return RequestOutcome.Answered;
     }
 
     @Override
@@ -332,7 +334,7 @@ final class Story extends ScheduleWorld {
 
     @Override
     public ScheduleView.Objects live(SnapshotSchedule schedule) {
-        if (chance(20)) {
+        if (random(20)) {
             throw new KubernetesClientException("the schedule has changed", 409, null);
         }
         return objects();
@@ -344,7 +346,7 @@ final class Story extends ScheduleWorld {
         assertThat(Timestamps.parse(scene.written().nextRun()).filter(next -> !now.isBefore(next)))
                 .as("requests delay no run, seed %s", seed)
                 .isEmpty();
-        return Sites.FOUND;
+        return ScheduleClusters.FOUND;
     }
 
     @Override
@@ -364,7 +366,7 @@ final class Story extends ScheduleWorld {
             assertThat(scene.view().repositoryState().isReady())
                     .as("the repository is ready, seed %s", seed)
                     .isTrue();
-            deletesRightly(snapshot);
+            checkMayDelete(snapshot);
             return Scene.expired(snapshot, reason.name());
         });
     }
@@ -378,9 +380,11 @@ final class Story extends ScheduleWorld {
                     .filter(s -> name(s).equals(name))
                     .findFirst()
                     .orElseThrow();
-            assertThat(isExpired(gone)).as("told before, seed %s", story.seed).isTrue();
+            assertThat(isExpired(gone))
+                    .as("marked as expired first, seed %s", story.seed)
+                    .isTrue();
             assertThat(story.scene.view().inUse())
-                    .as("is read, seed %s", story.seed)
+                    .as("a Restore reads it, seed %s", story.seed)
                     .doesNotContain(name);
             return super.deleteSnapshot(repository, name);
         }
@@ -389,7 +393,7 @@ final class Story extends ScheduleWorld {
         public Reply<Outcome<Deletion>> deleteIndex(String name) {
             assertThat(name).as("seed %s", story.seed).startsWith("drill-");
             assertThat(story.scene.restores.stream().filter(r -> name.endsWith(name(r))))
-                    .as("the drill goes on, seed %s", story.seed)
+                    .as("the drill is still running, seed %s", story.seed)
                     .allMatch(Story::ended);
             story.events.add(Event.SCRATCH_DELETED);
             return super.deleteIndex(name);
@@ -403,7 +407,7 @@ final class Story extends ScheduleWorld {
                 assertThat(exists(name))
                         .as("a second Snapshot %s, seed %s", name, seed)
                         .isFalse();
-                assertThat(settledRuns).as("made again, seed %s", seed).doesNotContain(name);
+                assertThat(settledRuns).as("created again, seed %s", seed).doesNotContain(name);
                 made.merge(name, 1, Integer::sum);
                 scene.snapshots.add(scene.identify(snapshot, name));
                 events.add(Event.RUN);
@@ -431,7 +435,7 @@ final class Story extends ScheduleWorld {
     }
 
     private HasMetadata delete(HasMetadata gone) {
-        assertThat(foreign).as("somebody else's, seed %s", seed).doesNotContain(name(gone));
+        assertThat(foreign).as("belongs to another owner, seed %s", seed).doesNotContain(name(gone));
         switch (gone) {
             case Snapshot snapshot -> {
                 assertThat(cluster.snapshots)
@@ -452,9 +456,9 @@ final class Story extends ScheduleWorld {
                         .as("seed %s", seed)
                         .hasSize(1);
                 assertThat(scene.restores.stream().filter(r -> r.getSpec().rename() == null))
-                        .as("the drill goes on, seed %s", seed)
+                        .as("the drill is still running, seed %s", seed)
                         .allMatch(Story::ended);
-                events.add(Event.PLACES_DELETED);
+                events.add(Event.DRILL_RESOURCES_DELETED);
                 assertThat(
                                 gone instanceof ElasticCluster
                                         ? scene.clusters.remove(gone)
@@ -465,15 +469,17 @@ final class Story extends ScheduleWorld {
         return gone;
     }
 
-    private void deletesRightly(Snapshot gone) {
+    private void checkMayDelete(Snapshot gone) {
         Retention retention = scene.schedule.getSpec().retention();
-        assertThat(retention).as("nothing was asked for, seed %s", seed).isNotNull();
+        assertThat(retention).as("retention is not configured, seed %s", seed).isNotNull();
         assertThat(gone.getStatus()).as("has not ended, seed %s", seed).isNotNull();
-        assertThat(newestGood()).as("the newest good one, seed %s", seed).isNotEqualTo(Optional.of(name(gone)));
+        assertThat(newestGood())
+                .as("the newest successful snapshot, seed %s", seed)
+                .isNotEqualTo(Optional.of(name(gone)));
         assertThat(scene.restores.stream()
                         .filter(r -> !ended(r))
                         .map(r -> r.getSpec().snapshotRef().name()))
-                .as("is read, seed %s", seed)
+                .as("a Restore reads it, seed %s", seed)
                 .doesNotContain(name(gone));
         if (isGood(gone)) {
             assertThat(scene.snapshots.stream().filter(this::isGood).count() - 1)
@@ -496,8 +502,8 @@ final class Story extends ScheduleWorld {
                 .ifPresent(proof -> assertThat(proven).as("seed %s", seed).contains(proof.name()));
     }
 
-    /** In the end, when everything has ended and nobody interferes, what was asked for is so. */
-    private void calm() {
+    /** Ends all faults, lets everything finish, and checks that the resources match the spec. */
+    private void checkEndState() {
         isCalm = true;
         isChanged = true;
         failures.clear();
@@ -511,8 +517,8 @@ final class Story extends ScheduleWorld {
                 .orElse(now);
         now = now.isAfter(latest) ? now : latest.plusSeconds(1);
         for (int i = 0; i < 40; i++) {
-            world();
-            passes();
+            advanceSnapshotsAndRestores();
+            reconcileIfDue();
         }
         scene.snapshots.stream()
                 .filter(s -> s.getStatus() == null && !foreign.contains(name(s)))
@@ -523,7 +529,7 @@ final class Story extends ScheduleWorld {
                 .filter(r -> !ended(r))
                 .forEach(r -> Scene.end(r, startedAt(r), now.toString(), "False", "Failed"));
         for (int i = 0; i < 40; i++) {
-            passes();
+            reconcileIfDue();
         }
         Retention retention = scene.schedule.getSpec().retention();
         long good = scene.snapshots.stream().filter(this::isGood).count();
@@ -545,7 +551,7 @@ final class Story extends ScheduleWorld {
                 .noneMatch(index -> index.endsWith(name(r))));
     }
 
-    private Snapshot stranger(String name) {
+    private Snapshot addForeignSnapshot(String name) {
         Snapshot snapshot = scene.identify(new Snapshot(), name);
         snapshot.setSpec(scene.schedule.getSpec().template().spec());
         scene.snapshots.add(snapshot);
@@ -586,7 +592,7 @@ final class Story extends ScheduleWorld {
         return object.getMetadata().getName();
     }
 
-    private boolean chance(int oneIn) {
+    private boolean random(int oneIn) {
         return random.nextInt(oneIn) == 0;
     }
 

@@ -33,34 +33,34 @@ class ExpressionsTest {
                 "-logs-1,*        | logs-1   | false | true",
                 "-logs-1          | other    | false | false",
             })
-    void aListMeansWhatItSays(String list, String name, boolean hidden, boolean meant) {
+    void aListSelectsByNamesPatternsAndExclusions(String list, String name, boolean hidden, boolean selected) {
         List<String> expressions = list == null ? List.of() : List.of(list.split(","));
-        assertThat(new Expressions(expressions).mean(name, hidden)).isEqualTo(meant);
+        assertThat(new Expressions(expressions).selects(name, hidden)).isEqualTo(selected);
     }
 
     @Test
-    void anAliasBringsInByItsNameAndTakesOutByPatterns() {
-        assertThat(new Expressions(List.of("today")).mean("logs-1", List.of("today"), false))
+    void anAliasSelectsOnlyByItsFullNameAndExcludesByPatterns() {
+        assertThat(new Expressions(List.of("today")).selects("logs-1", List.of("today"), false))
                 .isTrue();
-        assertThat(new Expressions(List.of("tod*")).mean("logs-1", List.of("today"), false))
+        assertThat(new Expressions(List.of("tod*")).selects("logs-1", List.of("today"), false))
                 .isFalse();
-        assertThat(new Expressions(List.of("today", "-logs-1")).mean("logs-1", List.of("today"), false))
+        assertThat(new Expressions(List.of("today", "-logs-1")).selects("logs-1", List.of("today"), false))
                 .isFalse();
-        assertThat(new Expressions(List.of("*", "-tod*")).mean("logs-1", List.of("today"), false))
+        assertThat(new Expressions(List.of("*", "-tod*")).selects("logs-1", List.of("today"), false))
                 .isFalse();
     }
 
     @Test
-    void plainNamesAreThoseThatShouldBeThere() {
+    void plainNamesOmitPatternsAndExclusions() {
         assertThat(new Expressions(List.of("a", "b*", "-c", "d")).plainNames()).containsExactly("a", "d");
     }
 
     @Test
-    @DisplayName("E1 a pattern with many stars is matched at once")
+    @DisplayName("E1 a pattern with many stars is matched quickly")
     void manyStars() {
         assertCpuTimeBelow(Duration.ofSeconds(5), () -> assertThat(
-                        new Expressions(List.of("*a".repeat(400) + "*b")).mean("a".repeat(250), false))
+                        new Expressions(List.of("*a".repeat(400) + "*b")).selects("a".repeat(250), false))
                 .isFalse());
-        assertThat(new Expressions(List.of("*a*b**")).mean("xaabb", false)).isTrue();
+        assertThat(new Expressions(List.of("*a*b**")).selects("xaabb", false)).isTrue();
     }
 }

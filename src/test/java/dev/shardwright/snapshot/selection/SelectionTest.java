@@ -49,7 +49,7 @@ class SelectionTest {
                 "orders,gone,away | orders                       | orders                                  | away,gone",
                 "nothing-*        |                              |                                         |",
             })
-    void aListStandsForIndicesAndDataStreams(String list, String names, String indices, String missing) {
+    void aListSelectsIndicesAndDataStreams(String list, String names, String indices, String missing) {
         Selection selection = Selection.of(new Expressions(split(list)), INDICES, STREAMS, true);
         assertThat(selection.names()).containsExactlyElementsOf(split(names));
         assertThat(selection.indices().stream().map(IndexDetails::name))
@@ -60,7 +60,7 @@ class SelectionTest {
 
     /** U2 */
     @Test
-    void noPatternMeansSystemIndicesOfElasticsearch() {
+    void patternsNeverSelectSystemIndicesOfElasticsearch() {
         Expressions everything = new Expressions(List.of("*", ".*"));
         assertThat(Selection.of(everything, INDICES, STREAMS, true).names())
                 .containsExactly(".opendistro", "history", "logs", "orders", "orders-old");
@@ -70,7 +70,7 @@ class SelectionTest {
     }
 
     @Test
-    void systemIndicesThatAreNamedAreTold() {
+    void listedSystemIndicesAreReported() {
         Expressions named = new Expressions(List.of("orders", ".security", ".actions", "gone"));
         Selection selection = Selection.of(named, INDICES, STREAMS, true);
         assertThat(selection.names()).containsExactly("orders");

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CountIndexTest {
-    private final List<String> asked = new ArrayList<>();
-    private final Map<String, Reply<?>> instead = new HashMap<>();
+    private final List<String> requests = new ArrayList<>();
+    private final Map<String, Reply<?>> overrides = new HashMap<>();
 
     private final class Fake extends FakeElasticsearch {
         @Override
@@ -43,9 +43,9 @@ class CountIndexTest {
 
         @SuppressWarnings("unchecked")
         private <T> Reply<Outcome<T>> reply(String call, T value) {
-            asked.add(call);
-            return instead.containsKey(call)
-                    ? (Reply<Outcome<T>>) instead.get(call)
+            requests.add(call);
+            return overrides.containsKey(call)
+                    ? (Reply<Outcome<T>>) overrides.get(call)
                     : Reply.answer(new Outcome.Accepted<>(value));
         }
     }
@@ -60,12 +60,12 @@ class CountIndexTest {
     }
 
     @Test
-    void whatWasWrittenIsReadOnTheOuterSide() {
+    void operationsAreReadBeforeTheFirstCountAndAfterTheSecond() {
         assertThat(run(Moment.Before).asOptional()).contains(new Counted.Of(new DocumentCount("u", 10, 12)));
-        assertThat(asked).containsExactly("operations a", "refresh a", "count a");
-        asked.clear();
+        assertThat(requests).containsExactly("operations a", "refresh a", "count a");
+        requests.clear();
         assertThat(run(Moment.After).asOptional()).contains(new Counted.Of(new DocumentCount("u", 10, 12)));
-        assertThat(asked).containsExactly("operations a", "refresh a", "count a", "operations a");
+        assertThat(requests).containsExactly("operations a", "refresh a", "count a", "operations a");
     }
 
     @ParameterizedTest
@@ -78,7 +78,7 @@ class CountIndexTest {
         "After, count a",
     })
     void aRefusalIsAResult(Moment moment, String call) {
-        instead.put(call, refused());
+        overrides.put(call, refused());
         assertThat(run(moment).asOptional()).contains(new Counted.Not("index_not_found_exception: no such index [a]"));
     }
 
@@ -87,8 +87,8 @@ class CountIndexTest {
     void withoutAnAnswerThereIsNoResult(FailureKind problem) {
         for (Moment moment : Moment.values()) {
             for (String call : List.of("operations a", "refresh a", "count a")) {
-                instead.clear();
-                instead.put(call, Reply.failure(problem, "no."));
+                overrides.clear();
+                overrides.put(call, Reply.failure(problem, "no."));
                 assertThat(run(moment)).as(call).isEqualTo(Reply.failure(problem, "no."));
             }
         }
@@ -97,14 +97,14 @@ class CountIndexTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
     void anIndexWithoutAllOfItsShardsIsNotWaitedFor(int primaries) {
-        instead.put(
+        overrides.put(
                 "operations a",
                 Reply.answer(new Outcome.Accepted<>(Map.of("a", new IndexOperations("u", primaries, 12)))));
         Counted not = new Counted.Not("at least one primary shard is missing");
         assertThat(run(Moment.Before).asOptional()).contains(not);
         assertThat(run(Moment.After).asOptional()).contains(not);
-        assertThat(asked).doesNotContain("count a");
-        instead.put("operations a", Reply.answer(new Outcome.Accepted<>(Map.of())));
+        assertThat(requests).doesNotContain("count a");
+        overrides.put("operations a", Reply.answer(new Outcome.Accepted<>(Map.of())));
         assertThat(run(Moment.Before).asOptional()).contains(not);
     }
 }

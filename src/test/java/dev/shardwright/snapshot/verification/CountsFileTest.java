@@ -25,19 +25,19 @@ class CountsFileTest {
         SeededRandom random = new SeededRandom(3);
         Map<String, IndexCount> all = new TreeMap<>();
         for (int i = 0; i < indices; i++) {
-            DocumentCount tally = new DocumentCount(
+            DocumentCount count = new DocumentCount(
                     random.identity(), random.between(0, 1_000_000_000), random.between(0, 1_000_000_000));
             all.put(
                     ".ds-logs-application.something-production-2026.05." + i,
                     random.percent(10)
                             ? IndexCount.uncounted("it is closed")
-                            : IndexCount.before(random.between(1, 9), tally).after(tally));
+                            : IndexCount.before(random.between(1, 9), count).after(count));
         }
         return new Counts("nightly-0f3a9c1e", List.of("logs"), all, "2026-05-01T12:00:00Z");
     }
 
     @Test
-    void smallOnesAreTextThatPeopleCanRead() {
+    void smallCountsAreStoredAsReadableText() {
         ConfigMap map = CountsFile.of(META, counts(3));
         assertThat(map.getData().get("counts.json")).contains("\"snapshot\":\"nightly-0f3a9c1e\"");
         assertThat(map.getBinaryData()).isNullOrEmpty();
@@ -45,7 +45,7 @@ class CountsFileTest {
     }
 
     @Test
-    void largeOnesAreCompressedAndTenThousandIndicesFit() {
+    void largeCountsAreCompressedAndTenThousandIndicesFit() {
         Counts counts = counts(10_000);
         ConfigMap map = CountsFile.of(META, counts);
         assertThat(map.getData()).isNullOrEmpty();
@@ -54,14 +54,14 @@ class CountsFileTest {
     }
 
     @Test
-    void whatDoesNotFitIsNotStored() {
+    void countsOfTooManyIndicesDoNotFit() {
         assertThat(CountsFile.fits(CountsFile.of(META, counts(3)))).isTrue();
         assertThat(CountsFile.fits(CountsFile.of(META, counts(10_000)))).isTrue();
         assertThat(CountsFile.fits(CountsFile.of(META, counts(25_000)))).isFalse();
     }
 
     @Test
-    void countsOfBeforeAreReadAsSuch() {
+    void countsFromBeforeTheSnapshotAreReadBackUnchanged() {
         Counts counts = new Counts(
                 "s",
                 List.of("a"),
@@ -82,7 +82,7 @@ class CountsFileTest {
                 "{\"snapshot\":\"s\",\"names\":[],\"indices\":{\"a\":7}}",
                 "{\"snapshot\":\"s\",\"names\":[],\"indices\":{},\"more\":1}",
             })
-    void whatIsSpoiledIsNothing(String text) {
+    void corruptDataIsReadAsEmpty(String text) {
         assertThat(CountsFile.read(new ConfigMapBuilder()
                         .withMetadata(META)
                         .withData(Map.of("counts.json", text))
@@ -98,12 +98,12 @@ class CountsFileTest {
     }
 
     @Test
-    void cutOffOrAbsentDataIsNothing() {
+    void truncatedOrMissingDataIsReadAsEmpty() {
         String whole = CountsFile.of(META, counts(10_000)).getBinaryData().get("counts.json.gz");
-        for (String spoiled : List.of(whole.substring(0, whole.length() / 2), whole.substring(4), "not base64!")) {
+        for (String corrupt : List.of(whole.substring(0, whole.length() / 2), whole.substring(4), "not base64!")) {
             assertThat(CountsFile.read(new ConfigMapBuilder()
                             .withMetadata(META)
-                            .withBinaryData(Map.of("counts.json.gz", spoiled))
+                            .withBinaryData(Map.of("counts.json.gz", corrupt))
                             .build()))
                     .isEmpty();
         }

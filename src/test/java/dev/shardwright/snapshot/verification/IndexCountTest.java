@@ -15,7 +15,7 @@ class IndexCountTest {
         "100,  90, 10,  90, 100", // deletions only
         "100, 100, 10,  95, 105", // both, or updates
         "100, 104, 10,  97, 107",
-        "  1,   0,  9,   0,   5", // never fewer than none
+        "  1,   0,  9,   0,   5", // never below zero
         "  0,   0,  3,   0,   1",
     })
     void theNumberLiesBetweenWhatBothCountsAllow(long before, long after, long between, long lowest, long highest) {
@@ -28,7 +28,7 @@ class IndexCountTest {
     }
 
     @Test
-    void whateverIsWrittenTheTrueNumberIsWithin() {
+    void theTrueCountIsWithinTheRangeForAnyWrites() {
         SeededRandom random = new SeededRandom(7);
         for (int story = 0; story < 20_000; story++) {
             long documents = random.between(0, 6);
@@ -52,7 +52,7 @@ class IndexCountTest {
         "u, 105, 1004, contradict each other,               more documents than were ever written",
         "u,  99, 1000, contradict each other,               fewer documents though nothing was deleted",
     })
-    void whatCannotBeIsNotCounted(String uuid, long after, long operations, String why, String name) {
+    void contradictoryCountsLeaveTheIndexUncounted(String uuid, long after, long operations, String why, String name) {
         IndexCount count = IndexCount.before(1, new DocumentCount("u", 100, 1000))
                 .after(new DocumentCount(uuid, after, operations));
         assertThat(count.isCounted()).isFalse();
@@ -61,7 +61,7 @@ class IndexCountTest {
     }
 
     @Test
-    void whatWasNotCountedBeforeIsNotAfter() {
+    void anIndexNeedsBothCountsToBeCounted() {
         IndexCount closed = IndexCount.uncounted("it is closed");
         assertThat(closed.after(new DocumentCount("u", 1, 1))).isEqualTo(closed);
         assertThat(IndexCount.before(1, new DocumentCount("u", 1, 1)).isCounted())

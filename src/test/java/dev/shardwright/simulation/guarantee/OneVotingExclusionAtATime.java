@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Guarantee 2: one master at a time is asked not to vote, and never the last one. */
-final class VotesGoOneByOne implements Guarantee {
+/** Guarantee 2: only one master at a time is excluded from voting, and never the last one. */
+final class OneVotingExclusionAtATime implements Guarantee {
     private List<VotingExclusion> before = List.of();
 
     @Override
@@ -26,10 +26,10 @@ final class VotesGoOneByOne implements Guarantee {
         List<EsNode> excluded =
                 masters.stream().filter(n -> ids.contains(n.id())).toList();
         if (excluded.size() > 1) {
-            throw broken(excluded, " are asked not to vote at once");
+            throw broken(excluded, " are excluded from voting at the same time");
         }
         if (more && world.isCalm() && !excluded.isEmpty() && excluded.size() == masters.size()) {
-            throw broken(excluded, " is asked not to vote and is the last that does");
+            throw broken(excluded, " is excluded from voting and is the last master");
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.shardwright.simulation.guarantee;
 import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** What is paused is left alone: nothing is written, nothing deleted. */
-final class PauseHeld implements Guarantee {
+/** The operator writes nothing while the cluster is paused. */
+final class NoWritesWhilePaused implements Guarantee {
     @Override
     public void writes(World world, HasMetadata object) {
         if (world.resource().live().getSpec().paused() && world.isSpecSeen()) {

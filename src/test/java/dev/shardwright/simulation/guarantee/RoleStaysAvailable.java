@@ -4,15 +4,15 @@ import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import java.util.Set;
 
-/** Guarantee 5: a planned restart never leaves a role without a node that several nodes have. */
-final class TierStays implements Guarantee {
-    /** What else guards them: votes are counted, and the others do without. */
-    private static final Set<String> OTHERS =
+/** Guarantee 5: if the spec has several nodes with a role, a planned restart never stops the last running one. */
+final class RoleStaysAvailable implements Guarantee {
+    /** Roles that are not checked: QuorumKept covers the masters, and the cluster works without the other roles. */
+    private static final Set<String> UNCHECKED_ROLES =
             Set.of("master", "voting_only", "remote_cluster_client", "transform", "ml");
 
     private final Downtime downtime;
 
-    TierStays(Downtime downtime) {
+    RoleStaysAvailable(Downtime downtime) {
         this.downtime = downtime;
     }
 
@@ -25,14 +25,14 @@ final class TierStays implements Guarantee {
 
     private void check(World world, EsNode node) {
         for (String role : node.roles()) {
-            boolean several = !OTHERS.contains(role)
+            boolean several = !UNCHECKED_ROLES.contains(role)
                     && DesiredNodes.of(world.resource().live().getSpec(), role) > 1;
             boolean another = world.elasticsearch().liveMembers().stream()
                     .anyMatch(n -> !n.equals(node)
                             && n.serves(role)
                             && !downtime.nodes().contains(n.name()));
             if (several && !another) {
-                throw broken(node, " goes, and no other node has the role ", role);
+                throw broken(node, " is stopped, and no other node has the role ", role);
             }
         }
     }

@@ -13,13 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A Migration of two indices in which all goes well, until a test stops it in a phase and interferes. */
-final class CalmMigration extends MigrationWorld {
+/** A Migration of two indices without random faults. A test can stop it in a phase and interfere. */
+final class ControlledMigration extends MigrationWorld {
     private Phase last;
     private boolean reached;
 
     /** @param spec lines of YAML */
-    CalmMigration(String... spec) {
+    ControlledMigration(String... spec) {
         super(7, spec);
         addIndex("logs");
         addIndex("orders");
@@ -33,7 +33,7 @@ final class CalmMigration extends MigrationWorld {
     }
 
     /** Runs the operator until the status has this phase. */
-    CalmMigration reach(Phase phase) {
+    ControlledMigration clientFor(Phase phase) {
         last = phase;
         run(Duration.ofHours(1));
         last = null;
@@ -42,21 +42,21 @@ final class CalmMigration extends MigrationWorld {
     }
 
     /** Starts an operator, and stops it after this time at the latest. */
-    CalmMigration run(Duration time) {
+    ControlledMigration run(Duration time) {
         reached = false;
         end = instant().plus(time);
         boolean isFinished = resource.isMarkedForDeletion() ? delete() : migrate();
         assertThat(isFinished || reached || !instant().isBefore(end)).isTrue();
-        assertThat(source.wrongs).isEmpty();
+        assertThat(source.violations).isEmpty();
         return this;
     }
 
-    CalmMigration move(Move move) {
-        change(Migrations.moving(resource, move));
+    ControlledMigration move(Move move) {
+        change(Migrations.withMove(resource, move));
         return this;
     }
 
-    CalmMigration markDeleted() {
+    ControlledMigration markDeleted() {
         Migration next = copy();
         next.getMetadata().setDeletionTimestamp(instant().toString());
         change(next);
@@ -80,10 +80,10 @@ final class CalmMigration extends MigrationWorld {
     }
 
     /** No request to a cluster gets an answer. */
-    CalmMigration silence(boolean is) {
+    ControlledMigration setUnreachable(boolean is) {
         operator.problems = List.of(FailureKind.TIMED_OUT);
-        source.isSilent = is;
-        target.isSilent = is;
+        source.isUnreachable = is;
+        target.isUnreachable = is;
         return this;
     }
 

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Guarantees 2 and 3: what an administrator excluded, from voting or from shards, stays excluded. Guarantee 1: no node gets the
- * volume of another cluster.
+ * Guarantees 2 and 3: an administrator's voting exclusions and allocation filters are kept. Guarantee 1: no node gets
+ * the volume of another cluster.
  */
-public final class ForeignThingsSurvive implements Guarantee {
-    /** The node that an administrator excludes: one that is not there. */
-    public static final String STRANGER = "somebody-elses-node";
+public final class ForeignStateKept implements Guarantee {
+    /** The node that an administrator excludes. It is not in the cluster. */
+    public static final String FOREIGN_NODE = "somebody-elses-node";
 
     private static final String FILTER = "exclude._name";
-    /** Taking one's own exclusions away takes all away for a moment. */
-    private static final long MOMENT = 120_000;
+    /** When the operator clears its own exclusions, all exclusions are gone for a short time. */
+    private static final long MAX_ABSENCE = 120_000;
 
     private boolean filtered;
     private boolean excluded;
@@ -49,17 +49,19 @@ public final class ForeignThingsSurvive implements Guarantee {
         Map<String, String> settings =
                 world.elasticsearch().routing().allocation().settings();
         filtered |= settings.containsKey(FILTER);
-        if (filtered && !STRANGER.equals(settings.get(FILTER))) {
+        if (filtered && !FOREIGN_NODE.equals(settings.get(FILTER))) {
             throw broken("the administrator's filter is ", settings.get(FILTER));
         }
         List<String> exclusions = world.elasticsearch().votes().exclusions().stream()
                 .map(VotingExclusion::nodeName)
                 .toList();
-        excluded |= exclusions.contains(STRANGER);
-        missingSince = !excluded || exclusions.contains(STRANGER)
+        excluded |= exclusions.contains(FOREIGN_NODE);
+        missingSince = !excluded || exclusions.contains(FOREIGN_NODE)
                 ? Optional.empty()
                 : missingSince.or(() -> Optional.of(world.clock().now()));
-        if (missingSince.filter(since -> world.clock().now() - since > MOMENT).isPresent()) {
+        if (missingSince
+                .filter(since -> world.clock().now() - since > MAX_ABSENCE)
+                .isPresent()) {
             throw broken("the administrator's voting exclusion is gone: ", exclusions);
         }
     }

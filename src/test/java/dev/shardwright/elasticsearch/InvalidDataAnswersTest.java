@@ -14,8 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Answers that must not be taken for one: of every call, and of those about snapshots. */
-class SpoiledDataAnswersTest extends OneDataServerTest {
+/**
+ * Invalid responses that must result in a failure: general ones for every call, and specific ones for the snapshot and
+ * lifecycle calls.
+ */
+class InvalidDataAnswersTest extends OneDataServerTest {
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -66,24 +69,24 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
 
     @ParameterizedTest(name = "{0}: {1} {3}")
     @MethodSource("failures")
-    void isNeverAnAnswer(DataCall call, int status, String body, FailureKind problem) {
+    void aBadResponseIsAFailure(DataCall call, int status, String body, FailureKind problem) {
         server.answers(status, body);
         assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(problem);
     }
 
-    /** Of recoveries, an empty answer says that none has begun. */
+    /** For recoveries, an empty response is valid: no recovery has begun. */
     static Stream<DataCall> neverEmpty() {
         return DataCall.all().filter(call -> !call.name().equals("recoveries"));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("neverEmpty")
-    void anEmptyAnswerIsNone(DataCall call) {
+    void anEmptyResponseIsMalformed(DataCall call) {
         server.answers(200, "{}");
         assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
-    /** Of these, old servers refuse what they don't know. */
+    /** Omits the calls that old servers do not support. For those, an unknown request is a refusal. */
     static Stream<DataCall> knownToAll() {
         return DataCall.all().filter(call -> !Set.of("block writes", "delete data stream", "policies")
                 .contains(call.name()));
@@ -91,81 +94,81 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("knownToAll")
-    void whoDoesNotKnowTheRequestSaysNothing(DataCall call) {
+    void anUnsupportedRequestIsAFailure(DataCall call) {
         server.answers(400, DetailAnswers.NO_HANDLER);
         assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.UNEXPECTED);
     }
 
-    static Stream<Arguments> spoiled() {
+    static Stream<Arguments> corrupted() {
         return Stream.of(
-                spoil("identity", "\"cluster_uuid\":\"uB_9xQ\",", ""),
-                spoil("identity", "\"cluster_name\":\"4242:search\",", ""),
-                spoil("identity", "\"number\":\"7.10.2\"", "\"number\":7"),
-                spoil("identity", "\"version\":{", "\"version\":{\"distribution\":\"other\","),
-                spoil("put repository", "true", "false"),
-                spoil("put repository", "true", "\"true\""),
-                spoil("repository", "\"r/1\"", "\"r1\""),
-                spoil("repository", "\"type\":\"s3\",", ""),
-                spoil("repository", "\"settings\":{", "\"other\":{"),
-                spoil("delete repository", "true", "false"),
-                spoil("verify", "\"nodes\"", "\"other\""),
-                spoil("verify", "\"name\":\"a1\"", "\"other\":1"),
-                spoil("start", "true", "false"),
-                spoil("start", "accepted", "acknowledged"),
-                spoil("snapshot", "\"snapshot\":\"nightly-1\"", "\"snapshot\":\"nightly-2\""),
-                spoil("snapshot", "\"snapshots\":[", "\"snapshots\":[{\"snapshot\":\"nightly-1\"},"),
-                spoil("snapshot", "\"total\":1,\"", "\"failures\":{},\""),
-                spoil("snapshot", "\"uuid\":\"u1\",", ""),
-                spoil("snapshot", "\"PARTIAL\"", "\"FINE\""),
-                spoil("snapshot", "\"state\":\"PARTIAL\",", ""),
-                spoil("snapshot", "\"indices\":[\".ds-logs-1\",\"a\"],", ""),
-                spoil("snapshot", "\"data_streams\":[\"logs\"]", "\"data_streams\":\"logs\""),
-                spoil("snapshot", "\"include_global_state\":false", "\"include_global_state\":null"),
-                spoil("snapshot", "1795326402588", "\"yesterday\""),
-                spoil("snapshot", "1795326402588", "-1"),
-                spoil("snapshot", "\"failures\":[", "\"other\":["),
-                spoil("snapshot", "\"shard_id\":1,", ""),
-                spoil("snapshot", "\"index\":\"a\",", ""),
-                spoil("snapshot", "\"shards\":{", "\"other\":{"),
-                spoil("snapshot", "\"successful\":1", "\"successful\":-1"),
-                spoil("snapshot", "\"feature_name\"", "\"other\""),
-                spoil("snapshots", "\"PARTIAL\"", "null"),
-                spoil("snapshots", "\"total\":1,\"", "\"failures\":{\"r\":{\"type\":\"x\"}},\""),
-                spoil("progress", "\"snapshot\":\"nightly-1\"", "\"snapshot\":\"nightly-2\""),
-                spoil("progress", "\"uuid\":\"u1\",", ""),
-                spoil("progress", "\"state\":\"STARTED\",", ""),
-                spoil("progress", "\"shards_stats\":{", "\"other\":{"),
-                spoil("progress", "\"done\":4", "\"done\":\"4\""),
-                spoil("progress", "\"failed\":5,", ""),
-                spoil("progress", "\"incremental\":{", "\"other\":{"),
-                spoil("progress", "\"processed\":{", "\"processed\":{\"file_count\":1},\"other\":{"),
-                spoil("progress", "\"size_in_bytes\":20000000000", "\"size\":\"20gb\""),
-                spoil("delete", "true", "false"),
-                spoil("restore", "true", "false"),
-                spoil("restore", "accepted", "acknowledged"),
-                spoil("merges", "\"nodes\":{", "\"other\":{"),
-                spoil("merges", "\"tasks\":{", "\"other\":{"),
-                spoil("merge", "\"failed\":0", "\"failed\":1"),
-                spoil("segments", "\"failed\":0", "\"failed\":1"),
-                spoil("segments", "\"segments\":{\"count\":4},", ""),
-                spoil("segments", "\"size_in_bytes\":8000000000", "\"size\":\"8gb\""),
-                spoil("rollovers", "\"cluster_uuid\":\"k3ozFkIASrq\",", ""),
-                spoil("rollovers", "1795326401588", "\"now\""),
-                spoil("policies", "policy_id", "policy"),
-                spoil("newest dates", "\"timed_out\":false", "\"timed_out\":true"),
-                spoil("newest dates", "\"failed\":0", "\"failed\":1"),
-                spoil("newest dates", "\"aggregations\"", "\"other\""));
+                corrupt("identity", "\"cluster_uuid\":\"uB_9xQ\",", ""),
+                corrupt("identity", "\"cluster_name\":\"4242:search\",", ""),
+                corrupt("identity", "\"number\":\"7.10.2\"", "\"number\":7"),
+                corrupt("identity", "\"version\":{", "\"version\":{\"distribution\":\"other\","),
+                corrupt("put repository", "true", "false"),
+                corrupt("put repository", "true", "\"true\""),
+                corrupt("repository", "\"r/1\"", "\"r1\""),
+                corrupt("repository", "\"type\":\"s3\",", ""),
+                corrupt("repository", "\"settings\":{", "\"other\":{"),
+                corrupt("delete repository", "true", "false"),
+                corrupt("verify", "\"nodes\"", "\"other\""),
+                corrupt("verify", "\"name\":\"a1\"", "\"other\":1"),
+                corrupt("start", "true", "false"),
+                corrupt("start", "accepted", "acknowledged"),
+                corrupt("snapshot", "\"snapshot\":\"nightly-1\"", "\"snapshot\":\"nightly-2\""),
+                corrupt("snapshot", "\"snapshots\":[", "\"snapshots\":[{\"snapshot\":\"nightly-1\"},"),
+                corrupt("snapshot", "\"total\":1,\"", "\"failures\":{},\""),
+                corrupt("snapshot", "\"uuid\":\"u1\",", ""),
+                corrupt("snapshot", "\"PARTIAL\"", "\"FINE\""),
+                corrupt("snapshot", "\"state\":\"PARTIAL\",", ""),
+                corrupt("snapshot", "\"indices\":[\".ds-logs-1\",\"a\"],", ""),
+                corrupt("snapshot", "\"data_streams\":[\"logs\"]", "\"data_streams\":\"logs\""),
+                corrupt("snapshot", "\"include_global_state\":false", "\"include_global_state\":null"),
+                corrupt("snapshot", "1795326402588", "\"yesterday\""),
+                corrupt("snapshot", "1795326402588", "-1"),
+                corrupt("snapshot", "\"failures\":[", "\"other\":["),
+                corrupt("snapshot", "\"shard_id\":1,", ""),
+                corrupt("snapshot", "\"index\":\"a\",", ""),
+                corrupt("snapshot", "\"shards\":{", "\"other\":{"),
+                corrupt("snapshot", "\"successful\":1", "\"successful\":-1"),
+                corrupt("snapshot", "\"feature_name\"", "\"other\""),
+                corrupt("snapshots", "\"PARTIAL\"", "null"),
+                corrupt("snapshots", "\"total\":1,\"", "\"failures\":{\"r\":{\"type\":\"x\"}},\""),
+                corrupt("progress", "\"snapshot\":\"nightly-1\"", "\"snapshot\":\"nightly-2\""),
+                corrupt("progress", "\"uuid\":\"u1\",", ""),
+                corrupt("progress", "\"state\":\"STARTED\",", ""),
+                corrupt("progress", "\"shards_stats\":{", "\"other\":{"),
+                corrupt("progress", "\"done\":4", "\"done\":\"4\""),
+                corrupt("progress", "\"failed\":5,", ""),
+                corrupt("progress", "\"incremental\":{", "\"other\":{"),
+                corrupt("progress", "\"processed\":{", "\"processed\":{\"file_count\":1},\"other\":{"),
+                corrupt("progress", "\"size_in_bytes\":20000000000", "\"size\":\"20gb\""),
+                corrupt("delete", "true", "false"),
+                corrupt("restore", "true", "false"),
+                corrupt("restore", "accepted", "acknowledged"),
+                corrupt("merges", "\"nodes\":{", "\"other\":{"),
+                corrupt("merges", "\"tasks\":{", "\"other\":{"),
+                corrupt("merge", "\"failed\":0", "\"failed\":1"),
+                corrupt("segments", "\"failed\":0", "\"failed\":1"),
+                corrupt("segments", "\"segments\":{\"count\":4},", ""),
+                corrupt("segments", "\"size_in_bytes\":8000000000", "\"size\":\"8gb\""),
+                corrupt("rollovers", "\"cluster_uuid\":\"k3ozFkIASrq\",", ""),
+                corrupt("rollovers", "1795326401588", "\"now\""),
+                corrupt("policies", "policy_id", "policy"),
+                corrupt("newest dates", "\"timed_out\":false", "\"timed_out\":true"),
+                corrupt("newest dates", "\"failed\":0", "\"failed\":1"),
+                corrupt("newest dates", "\"aggregations\"", "\"other\""));
     }
 
     @ParameterizedTest(name = "{0}: {1} -> {2}")
-    @MethodSource("spoiled")
-    void aSpoiledAnswerIsNone(DataCall call, String part, String instead) {
+    @MethodSource("corrupted")
+    void aCorruptedResponseIsMalformed(DataCall call, String part, String instead) {
         assertThat(call.answer()).contains(part);
         server.answers(200, call.answer().replace(part, instead));
         assertThat(failure(call.asked().apply(api)).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
-    /** An address of a user can lead to any server, whose answers the user must not see. */
+    /** A user's URL can point to any server, and the user must not see the responses of that server. */
     @Test
     void namesInAnAnswerAreNotQuoted() {
         for (String value : List.of("1", "{}", "{\"type\":\"s3\"}", "{\"type\":\"s3\",\"settings\":1}")) {
@@ -181,7 +184,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
     @Execution(ExecutionMode.CONCURRENT)
-    void hasItsOwnLimitOfTime(DataCall call) throws Exception {
+    void eachCallUsesItsOwnTimeout(DataCall call) throws Exception {
         assertThat(Limits.STANDARD).isEqualTo(new Limits(Duration.ofSeconds(5), LONG));
         Limits limits = call.slow() ? new Limits(LONG, SHORT) : new Limits(SHORT, LONG);
         try (RawServer silent = new RawServer(RawServer::readOn);
@@ -194,7 +197,7 @@ class SpoiledDataAnswersTest extends OneDataServerTest {
         }
     }
 
-    private static Arguments spoil(String call, String part, String instead) {
+    private static Arguments corrupt(String call, String part, String instead) {
         return Arguments.of(DataCall.of(call), part, instead);
     }
 

@@ -6,9 +6,9 @@ import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A shard on its way from or to a node arrives before the node is restarted. */
-final class MovesEnd implements Guarantee {
-    private final Map<Copy, Long> moving = new HashMap<>(); // since when
+/** A node is restarted only after the shard relocations from or to it have finished. */
+final class RelocationsFinish implements Guarantee {
+    private final Map<Copy, Long> moving = new HashMap<>(); // when the relocation began
     private long version = -1;
 
     @Override
@@ -33,7 +33,7 @@ final class MovesEnd implements Guarantee {
         }
         moving.forEach((copy, since) -> takeDown.nodes().stream()
                 .flatMap(n -> world.member(n).stream())
-                .filter(n -> copy.isOn(n) && world.clock().now() - since > World.FACTS_LAST)
+                .filter(n -> copy.isOn(n) && world.clock().now() - since > World.MAX_FACTS_AGE)
                 .forEach(n -> {
                     throw broken(n, " is restarted while a shard moves from or to it");
                 }));

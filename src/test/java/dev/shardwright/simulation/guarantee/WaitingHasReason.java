@@ -8,18 +8,18 @@ import dev.shardwright.cluster.plan.PoolTarget;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.simulation.World;
 
-/** What a node waits for is told: one that no rule holds back is dealt with in the same pass. */
-final class PlanSaysWhy implements Guarantee {
+/** The plan names the rule that a node waits for. If no rule blocks the node, the same reconcile acts on it. */
+final class WaitingHasReason implements Guarantee {
     @Override
-    public void after(World world, ReconcileResult pass) {
-        for (NodePlan node : pass.plan().nodes()) {
-            if (node.blockedBy().isEmpty() && !isDealtWith(node, pass.plan())) {
-                throw broken("nothing holds ", node.node(), " back (", node.intent(), "), and nothing is done with it");
+    public void after(World world, ReconcileResult result) {
+        for (NodePlan node : result.plan().nodes()) {
+            if (node.blockedBy().isEmpty() && !isHandled(node, result.plan())) {
+                throw broken("no rule blocks ", node.node(), " (", node.intent(), "), but the plan has no action");
             }
         }
     }
 
-    private static boolean isDealtWith(NodePlan node, Plan plan) {
+    private static boolean isHandled(NodePlan node, Plan plan) {
         int size = plan.pools().stream()
                 .filter(p -> p.name().equals(node.pool()))
                 .mapToInt(PoolTarget::replicas)

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Secrets that were made with echo, an editor, or one base64 too many. */
-class SecretsOfPeopleTest {
+/** Secrets that users created with echo or an editor, or encoded in base64 twice. */
+class UserSecretsTest {
     private static final String SETTINGS = Names.secureSettings("es");
     private static final String KEY = "s3.client.default.secret_key";
 
@@ -36,9 +36,9 @@ class SecretsOfPeopleTest {
     @ParameterizedTest
     @ValueSource(strings = {"secret-7\n", "secret-7\r\n", "c2VjcmV0LTcK", "c2VjcmV0LTcK\n"})
     @DisplayName("F1 a password with a line break or in base64 twice is refused by name")
-    void passwordThatNobodyCanTypeIsNamed(String password) {
+    void passwordWithALineBreakOrEncodedTwiceIsRefused(String password) {
         user("app\n", password);
-        assertThat(store.pass().problems()).singleElement().satisfies(f -> {
+        assertThat(store.reconcile().problems()).singleElement().satisfies(f -> {
             assertThat(f.reason()).isEqualTo(ConditionReason.InvalidSpec);
             assertThat(f.message())
                     .startsWith("spec.auth: Secret u: the password ")
@@ -49,13 +49,13 @@ class SecretsOfPeopleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"secret-7", "p w", "SGVsbG8gd29ybGQh", "abcdefgh", "AAAAAAAAAAAAAAAA", "pass="})
-    void passwordThatOnlyLooksOddIsTaken(String password) {
+    void unusualButValidPasswordIsAccepted(String password) {
         user("app\n", password);
-        assertThat(store.pass().problems()).isEmpty();
+        assertThat(store.reconcile().problems()).isEmpty();
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).contains("reader:app\n");
     }
 
-    /** An application that reads the Secret sends the line break too: after an upgrade it must still log in. */
+    /** An application that reads the Secret also sends the line break. It must still log in after an upgrade. */
     @Test
     void passwordThatIsInUseStays() {
         user("app", "secret-7\n");
@@ -64,7 +64,7 @@ class SecretsOfPeopleTest {
         Map<String, String> files = new HashMap<>(realm.getData());
         files.put("users", twice("app:" + hash + "\n"));
         realm.setData(files);
-        assertThat(store.pass().problems()).isEmpty();
+        assertThat(store.reconcile().problems()).isEmpty();
         String line = store.text("es-file-realm", "users")
                 .orElseThrow()
                 .lines()
@@ -77,13 +77,13 @@ class SecretsOfPeopleTest {
     @ParameterizedTest
     @ValueSource(strings = {"wJalr/XUtn", "wJalr/XUtn\n", "wJalr/XUtn\r\n"})
     @DisplayName("F1 a keystore entry works with the line break that echo adds")
-    void lineBreakIsNoPartOfAKey(String value) {
+    void trailingLineBreakIsRemovedFromAKey(String value) {
         store.specify("secureSettings: [{secretName: a}]");
         store.user("a", Map.of(KEY, value, "gcs.client.default.credentials_file", "{\n}\n"));
-        store.pass();
+        store.reconcile();
         assertThat(store.text(SETTINGS, KEY)).contains("wJalr/XUtn");
         assertThat(store.text(SETTINGS, "gcs.client.default.credentials_file")).contains("{\n}\n");
-        assertThat(store.pass().secureSettingsGeneration()).hasValue(1);
+        assertThat(store.reconcile().secureSettingsGeneration()).hasValue(1);
     }
 
     /** Guarantee 7: an upgrade restarts no node. */
@@ -91,17 +91,17 @@ class SecretsOfPeopleTest {
     void entryThatNodesHaveWithALineBreakStaysAsItIs() {
         store.specify("secureSettings: [{secretName: a}]");
         store.user("a", Map.of(KEY, "key"));
-        store.pass();
+        store.reconcile();
         store.own.get(SETTINGS).setData(Map.of(KEY, twice("key\n")));
         store.user("a", Map.of(KEY, "key\n"));
-        assertThat(store.pass().secureSettingsGeneration()).hasValue(1);
+        assertThat(store.reconcile().secureSettingsGeneration()).hasValue(1);
         assertThat(store.text(SETTINGS, KEY)).contains("key\n");
     }
 
     @Test
     void keysOfRepositoriesLoseTheLineBreakToo() {
         store.repositories = new RepositoryNeeds(true, Map.of(KEY, twice("key\n")));
-        store.pass();
+        store.reconcile();
         assertThat(store.text(SETTINGS, KEY)).contains("key");
     }
 
@@ -109,17 +109,17 @@ class SecretsOfPeopleTest {
     void fileThatIsEncodedTwiceIsNamed() {
         store.specify("secureSettings: [{secretName: a}]");
         store.user("a", Map.of("gcs.client.default.credentials_file", twice("{\"type\": \"service_account\"}")));
-        assertThat(store.pass().problems()).singleElement().satisfies(f -> assertThat(f.message())
+        assertThat(store.reconcile().problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .contains("gcs.client.default.credentials_file", "Secret a", "base64 twice"));
     }
 
     @Test
     void certificateThatIsEncodedTwiceIsNamed() {
-        store.pass();
+        store.reconcile();
         String pem = store.text("es-http-certs", "tls.crt").orElseThrow();
         store.specify("http: {tls: {secretName: mine}}");
         store.user("mine", Map.of("tls.crt", twice(pem), "tls.key", "key"));
-        assertThat(store.pass().warnings()).singleElement().satisfies(w -> assertThat(w.message())
+        assertThat(store.reconcile().warnings()).singleElement().satisfies(w -> assertThat(w.message())
                 .contains("Secret mine", "base64 twice"));
     }
 
@@ -128,7 +128,7 @@ class SecretsOfPeopleTest {
     @ValueSource(strings = {"missing", "", "\n", "present"})
     @DisplayName("F1 U19 the Secret of a cert-manager Certificate works, with and without ca.crt")
     void secretOfCertManagerWorks(String authority) {
-        store.pass();
+        store.reconcile();
         Map<String, String> texts = new HashMap<>(Map.of(
                 "tls.crt", store.text("es-http-certs", "tls.crt").orElseThrow(),
                 "tls.key", store.text("es-http-certs", "tls.key").orElseThrow().replace("\n", "\r\n")));
@@ -145,7 +145,7 @@ class SecretsOfPeopleTest {
                 .setAnnotations(Map.of(
                         "cert-manager.io/certificate-name", "search", "cert-manager.io/issuer-kind", "ClusterIssuer"));
         store.users.put("search-tls", secret);
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.problems()).isEmpty();
         assertThat(now.warnings()).isEmpty();
         assertThat(now.pinnedCertificate()).contains(texts.get("tls.crt"));
@@ -155,22 +155,22 @@ class SecretsOfPeopleTest {
     @Test
     @DisplayName("F1 U19 more names and addresses for the HTTP certificate, from the same authority")
     void certificateHasMoreNames() {
-        store.pass();
+        store.reconcile();
         String first = store.text("es-http-certs", "tls.crt").orElseThrow();
         store.specify(
                 "http: {tls: {subjectAltNames: [search.example.org, '*.eu.example.org', 203.0.113.7, '2001:db8::1',"
                         + " localhost]}}");
-        assertThat(store.pass().problems()).isEmpty();
+        assertThat(store.reconcile().problems()).isEmpty();
         String second = store.text("es-http-certs", "tls.crt").orElseThrow();
         assertThat(CertificateInfo.parse(second)).hasValueSatisfying(info -> {
             assertThat(info.dnsNames()).contains("search.example.org", "*.eu.example.org", "es-http.ns.svc");
             assertThat(info.ipAddresses()).containsExactly("127.0.0.1", "2001:db8:0:0:0:0:0:1", "203.0.113.7");
         });
         assertThat(store.text("es-http-certs", "ca.crt")).isEqualTo(store.text("es-ca", "http.crt"));
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-http-certs", "tls.crt")).contains(second);
         store.specify("");
-        store.pass();
+        store.reconcile();
         assertThat(store.text("es-http-certs", "tls.crt").orElseThrow())
                 .isNotEqualTo(first)
                 .isNotEqualTo(second);
@@ -178,9 +178,9 @@ class SecretsOfPeopleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.300", "https://search.example.org", "search.example.org:9200", "a..b", "1:2", "-"})
-    void nameThatIsNoneIsRefused(String name) {
+    void invalidSubjectAltNameIsRefused(String name) {
         store.cluster = Fixtures.clusterWith("http: {tls: {subjectAltNames: ['" + name + "', good.example.org]}}");
-        Credentials now = store.pass();
+        Credentials now = store.reconcile();
         assertThat(now.problems()).singleElement().satisfies(f -> assertThat(f.message())
                 .startsWith("spec.http.tls.subjectAltNames: " + name + " is"));
         assertThat(CertificateInfo.parse(store.text("es-http-certs", "tls.crt").orElseThrow()))

@@ -28,18 +28,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A snapshot with the indices a and b, of which one restore is at some step. */
-final class Scenes {
+/** Test data for a restore of a snapshot with the indices a and b. */
+final class RestoreFixtures {
     static final Instant NOON = Instant.parse("2026-05-01T12:00:00Z");
     static final Place PLACE = new Place(new ClusterRef("es"), null, "r", "s");
     static final Identity A = new Identity("a1", "h1");
     static final Identity B = new Identity("b1", "h2");
 
-    private Scenes() {}
+    private RestoreFixtures() {}
 
-    /** A cluster, as workflows ask it. */
-    static TargetCluster calls(DataApi api) {
-        return new TargetClusters(site -> api).at(() -> RestoreWorld.FOUND, () -> {});
+    /** Wraps the API in a TargetCluster, which workflows use for requests. */
+    static TargetCluster targetCluster(DataApi api) {
+        return new TargetClusters(endpoint -> api).at(() -> RestoreWorld.FOUND, () -> {});
     }
 
     static Map<String, String> originals() {
@@ -49,13 +49,13 @@ final class Scenes {
         return settings;
     }
 
-    /** RestoreStart, and its indices are there. */
+    /** The record of a restore that has started and has created its indices. */
     static RestoreRecord made() {
         return preparing(Map.of())
-                .remembering(Map.of("a", new RestoredIndex(A, originals()), "b", new RestoredIndex(B, originals())));
+                .withRestored(Map.of("a", new RestoredIndex(A, originals()), "b", new RestoredIndex(B, originals())));
     }
 
-    /** About to begin. */
+    /** The record of a restore that is about to start. */
     static RestoreRecord preparing(Map<String, Identity> inTheWay) {
         return new RestoreRecord(
                 PLACE,
@@ -72,15 +72,15 @@ final class Scenes {
                 "s",
                 List.of("a", "b"),
                 Map.of(
-                        "a", exactly(3).remembering(List.of(samples)),
-                        "b", exactly(5).remembering(List.of())));
+                        "a", exactly(3).withSamples(List.of(samples)),
+                        "b", exactly(5).withSamples(List.of())));
     }
 
     static IndexCount exactly(long documents) {
         return new IndexCount("x", 1, documents, documents, documents, documents, null, null);
     }
 
-    static DocumentCount tally(String uuid, long documents) {
+    static DocumentCount documentCount(String uuid, long documents) {
         return new DocumentCount(uuid, documents, documents);
     }
 
@@ -108,11 +108,11 @@ final class Scenes {
                 indices,
                 List.of(),
                 List.of(),
-                Optional.of(room(1L << 30, 100, "all")),
+                Optional.of(clusterCapacity(1L << 30, 100, "all")),
                 Optional.of(features(Map.of())));
     }
 
-    /** Of a cluster with one node. */
+    /** The features of a cluster with one node. */
     static ClusterFeatures features(Map<String, String> attributes) {
         return new ClusterFeatures(
                 List.of(new DataNode(List.of("data"), attributes)),
@@ -121,7 +121,7 @@ final class Scenes {
                 Optional.of("basic"));
     }
 
-    static ClusterCapacity room(long free, long shards, String allocation) {
+    static ClusterCapacity clusterCapacity(long free, long shards, String allocation) {
         return new ClusterCapacity(
                 List.of(new NodeDisk("n1", free, free)),
                 new Watermark.None(),

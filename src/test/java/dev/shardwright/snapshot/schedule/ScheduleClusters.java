@@ -11,14 +11,14 @@ import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 
 /** The cluster of a schedule in tests. */
-final class Sites {
+final class ScheduleClusters {
     static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
             "default/es",
             Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 
-    private Sites() {}
+    private ScheduleClusters() {}
 
     static TargetCluster cluster(DataApi api) {
-        return new TargetClusters(site -> api).at(() -> FOUND, () -> {});
+        return new TargetClusters(endpoint -> api).at(() -> FOUND, () -> {});
     }
 }

@@ -11,13 +11,13 @@ import dev.shardwright.elasticsearch.Trust;
 import dev.shardwright.snapshot.clusters.ClusterEndpoint;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
-/** Resources of tests. */
-final class Views {
-    static final ClusterEndpoint SITE = new ClusterEndpoint(
+/** Creates the custom resources for restore tests. */
+final class RestoreResources {
+    static final ClusterEndpoint ENDPOINT = new ClusterEndpoint(
             "ns/es",
             Target.outside(BaseUrl.of("https://search.example.org"), new Authentication.None(), new Trust.Public()));
 
-    private Views() {}
+    private RestoreResources() {}
 
     /** @param spec lines of YAML */
     static Restore restore(String... spec) {

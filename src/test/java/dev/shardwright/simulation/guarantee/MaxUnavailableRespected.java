@@ -4,11 +4,11 @@ import dev.shardwright.simulation.World;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Guarantee 5: no more members are down for a planned change than the user allows. */
-final class BudgetHeld implements Guarantee {
+/** Guarantee 5: no more members are down for a planned change than maxUnavailable allows. */
+final class MaxUnavailableRespected implements Guarantee {
     private final Downtime downtime;
 
-    BudgetHeld(Downtime downtime) {
+    MaxUnavailableRespected(Downtime downtime) {
         this.downtime = downtime;
     }
 

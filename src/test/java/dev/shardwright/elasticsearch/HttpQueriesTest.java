@@ -16,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The questions of a change, and how the answers of real servers are understood. */
-class HttpQuestionsTest extends OneServerTest {
+/** The queries that the operator sends during a change, and how the responses of real servers are parsed. */
+class HttpQueriesTest extends OneServerTest {
     @Test
-    void understandsWhereShardsLie() {
+    void parsesTheRoutingTable() {
         ClusterState state = answer(DetailAnswers.STATE, HttpElasticsearch::state);
         assertThat(state.view().masterNodeName()).contains("a1");
         assertThat(state.shards())
@@ -33,7 +33,7 @@ class HttpQuestionsTest extends OneServerTest {
     }
 
     @Test
-    void noShardsIsWhatTheServerSaysAndNotWhatItLeavesOut() {
+    void anEmptyRoutingTableIsValidButAMissingOneIsNot() {
         assertThat(answer(DetailAnswers.STATE_WITHOUT_SHARDS, HttpElasticsearch::state)
                         .shards())
                 .isEmpty();
@@ -42,7 +42,7 @@ class HttpQuestionsTest extends OneServerTest {
     }
 
     @Test
-    void understandsSettings() {
+    void parsesSettings() {
         ClusterSettings settings = answer(DetailAnswers.SETTINGS, HttpElasticsearch::settings);
         assertThat(settings.draining()).containsExactly("a2", "zz");
         assertThat(settings.value("enable")).as("transient wins").contains("none");
@@ -57,7 +57,7 @@ class HttpQuestionsTest extends OneServerTest {
     }
 
     @Test
-    void theDefaultHeadroomCountsOnlyBesideTheDefaultWatermark() {
+    void theDefaultHeadroomAppliesOnlyToTheDefaultWatermark() {
         String low = "cluster.routing.allocation.disk.watermark.low";
         String defaults = DetailAnswers.SETTINGS.replace(
                 "\"" + low + "\":\"85%\"", "\"" + low + "\":\"85%\",\"" + low + ".max_headroom\":\"200GB\"");
@@ -71,7 +71,7 @@ class HttpQuestionsTest extends OneServerTest {
     }
 
     @Test
-    void understandsIndices() {
+    void parsesIndices() {
         assertThat(answer(DetailAnswers.INDICES, HttpElasticsearch::indices))
                 .containsExactly(
                         new IndexInfo(
@@ -87,13 +87,13 @@ class HttpQuestionsTest extends OneServerTest {
     }
 
     @Test
-    void understandsDisksOfDataNodesThatTellThem() {
+    void parsesDisksOfDataNodesThatReportThem() {
         assertThat(answer(DetailAnswers.DISKS, HttpElasticsearch::disks))
                 .containsExactly(new NodeDisk("a1", 270553174016L, 69762449408L));
     }
 
     @Test
-    void understandsSizesThatAreTold() {
+    void parsesReportedShardSizes() {
         assertThat(answer(DetailAnswers.SHARD_SIZES, HttpElasticsearch::shardSizes))
                 .containsExactly(
                         new ShardCopy(
@@ -116,7 +116,7 @@ class HttpQuestionsTest extends OneServerTest {
     }
 
     @Test
-    void understandsShutdowns() {
+    void parsesShutdowns() {
         assertThat(answer(DetailAnswers.SHUTDOWNS, HttpElasticsearch::shutdowns))
                 .isEqualTo(new Shutdowns.Registered(List.of(new Shutdowns.Entry("vcePIDiyS0u", "restart", "by hand"))));
         assertThat(answer("{\"nodes\":[]}", HttpElasticsearch::shutdowns))
@@ -132,7 +132,7 @@ class HttpQuestionsTest extends OneServerTest {
 
     @ParameterizedTest
     @MethodSource("withoutShutdowns")
-    void knowsAServerWithoutShutdowns(int status, String body) {
+    void detectsAServerWithoutTheShutdownApi(int status, String body) {
         server.answers(status, body);
         assertThat(api.shutdowns().asOptional()).contains(new Shutdowns.Unsupported());
     }
@@ -153,7 +153,7 @@ class HttpQuestionsTest extends OneServerTest {
 
     @ParameterizedTest
     @MethodSource("notWithoutShutdowns")
-    void anythingElseIsNoServerWithoutShutdowns(int status, String body) {
+    void otherBadShutdownResponsesAreFailures(int status, String body) {
         server.answers(status, body);
         assertThat(api.shutdowns()).isInstanceOf(Failure.class);
     }
@@ -176,14 +176,14 @@ class HttpQuestionsTest extends OneServerTest {
         return new ShardCopy(index, shard, primary, state, node, to, Optional.empty());
     }
 
-    private <T> T answer(String body, Function<HttpElasticsearch, Reply<T>> question) {
+    private <T> T answer(String body, Function<HttpElasticsearch, Reply<T>> query) {
         server.answers(200, body);
-        return question.apply(api).asOptional().orElseThrow();
+        return query.apply(api).asOptional().orElseThrow();
     }
 
-    private FailureKind problem(String body, Function<HttpElasticsearch, Reply<?>> question) {
+    private FailureKind problem(String body, Function<HttpElasticsearch, Reply<?>> query) {
         server.answers(200, body);
-        return failure(question.apply(api)).problem();
+        return failure(query.apply(api)).problem();
     }
 
     private static Failure<?> failure(Reply<?> reply) {

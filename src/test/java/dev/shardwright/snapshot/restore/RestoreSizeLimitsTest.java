@@ -17,11 +17,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A ConfigMap takes a mebibyte, and a status a little more. */
-class FilesTest {
+/** Size limits: a ConfigMap holds 1 MiB, and a status a little more. */
+class RestoreSizeLimitsTest {
     private static final int MEBIBYTE = 1 << 20;
-    private static final Restore RESTORE = Views.restore();
-    private final Random chance = new Random(1);
+    private static final Restore RESTORE = RestoreResources.restore();
+    private final Random random = new Random(1);
 
     private static int size(ConfigMap map) {
         int text = map.getData() == null
@@ -37,16 +37,17 @@ class FilesTest {
 
     private String uuid() {
         byte[] bytes = new byte[16];
-        chance.nextBytes(bytes);
+        random.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
     @Test
     void aRecordIsReadAsItWasWritten() {
-        RestoreRecord preparing = Scenes.preparing(Map.of("a", Scenes.A, "b", new Identity("u", null)));
+        RestoreRecord preparing =
+                RestoreFixtures.preparing(Map.of("a", RestoreFixtures.A, "b", new Identity("u", null)));
         assertThat(read(preparing.text())).contains(preparing);
-        assertThat(read(Scenes.made().text())).contains(Scenes.made());
-        assertThat(Scenes.made().text()).contains("\"index.refresh_interval\":null");
+        assertThat(read(RestoreFixtures.made().text())).contains(RestoreFixtures.made());
+        assertThat(RestoreFixtures.made().text()).contains("\"index.refresh_interval\":null");
     }
 
     @Test
@@ -58,17 +59,17 @@ class FilesTest {
             String name = "logs-of-a-service-with-a-long-name-2026.01.01-%06d".formatted(i);
             targets.put(name, "restored-" + name);
             inTheWay.put("restored-" + name, new Identity(uuid(), uuid()));
-            made.put("restored-" + name, new RestoredIndex(new Identity(uuid(), uuid()), Scenes.originals()));
+            made.put("restored-" + name, new RestoredIndex(new Identity(uuid(), uuid()), RestoreFixtures.originals()));
         }
         RestoreRecord record = new RestoreRecord(
-                Scenes.PLACE,
+                RestoreFixtures.PLACE,
                 List.copyOf(targets.keySet()),
                 targets,
                 inTheWay,
                 List.copyOf(inTheWay.keySet()),
                 Map.of(),
                 made);
-        assertThat(record.text()).hasSizeLessThan(MEBIBYTE * 5 / 4); // etcd takes one and a half
+        assertThat(record.text()).hasSizeLessThan(MEBIBYTE * 5 / 4); // the limit of etcd is 1.5 MiB
         assertThat(read(record.text())).contains(record);
     }
 
@@ -78,8 +79,8 @@ class FilesTest {
         for (int i = 0; i < 20_000; i++) {
             mismatches.add(new Mismatch(
                     "logs-of-a-service-with-a-long-name-" + i,
-                    "" + chance.nextInt(),
-                    chance.nextLong(),
+                    "" + random.nextInt(),
+                    random.nextLong(),
                     "document " + uuid() + " is missing"));
         }
         assertThat(size(MismatchFile.of(RESTORE, mismatches))).isLessThan(MEBIBYTE);
@@ -87,7 +88,7 @@ class FilesTest {
     }
 
     @Test
-    void whatCannotBeReadIsNoRecord() {
+    void anUnreadableRecordIsEmpty() {
         assertThat(read(null)).isEmpty();
         for (String text : List.of("", "{", "{}", "null", "[]", "{\"names\":[]}", "%", "e30=")) {
             assertThat(read(text)).as(text).isEmpty();
