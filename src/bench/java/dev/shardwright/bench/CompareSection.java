@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 final class CompareSection implements Section {
     private static final int CREATED = 50;
     private static final int SIMULATED = 10;
-    private static final int CHANGES_PER_SECOND = 2;
     private static final Goal GOAL = Goal.atMost(1.05);
 
     private final List<Line> lines = new ArrayList<>();
@@ -110,17 +109,20 @@ final class CompareSection implements Section {
                 SimulatedClusters clusters = new SimulatedClusters(version.namespace(), version.number() * SIMULATED);
                 ReconcileRecording reconciles = ReconcileRecording.in(recording)) {
             clusters.grow(SIMULATED);
-            try (PodChanges changes = PodChanges.regular(clusters, CHANGES_PER_SECOND)) {
+            try (PodChanges changes = PodChanges.oneAtATime(clusters)) {
                 Pause.of("warm-up of the JIT compiler", BenchSetting.ROUND.seconds());
                 int changesBefore = changes.made();
                 double cpuBefore = operator.process().cpu();
+                double threadsBefore = operator.process().cpu(reconciles.threads());
                 Instant from = Instant.now();
                 Pause.of("reconciles", BenchSetting.ROUND.seconds().multipliedBy(2));
                 double cpu = (operator.process().cpu() - cpuBefore) * 1000 / (changes.made() - changesBefore);
+                double threads = operator.process().cpu(reconciles.threads()) - threadsBefore;
                 List<Double> times = reconciles.between(from, Instant.now(), cluster -> true);
                 return List.of(
                         new Result("10 clusters: a reconcile, median, ms", Percentile.of(times, 0.5)),
                         new Result("10 clusters: a reconcile, 99th percentile, ms", Percentile.of(times, 0.99)),
+                        new Result("10 clusters: CPU of a reconcile, ms", threads * 1000 / times.size()),
                         new Result("10 clusters: CPU for a change of a pod, ms", cpu));
             }
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A process of the operator. The pods of the local Kubernetes run as processes on this host. */
@@ -69,6 +70,14 @@ record OperatorProcess(long pid) {
     double cpu() {
         String[] stat = stat();
         return (Long.parseLong(stat[USER_TIME]) + Long.parseLong(stat[SYSTEM_TIME])) / TICKS_PER_SECOND;
+    }
+
+    /** The same for some of its threads. */
+    double cpu(Set<Long> threads) {
+        return threads.stream()
+                .map(thread -> read("/proc/" + pid + "/task/" + thread + "/schedstat"))
+                .mapToDouble(line -> Long.parseLong(line.split(" ", -1)[0]) / 1e9)
+                .sum();
     }
 
     /** The start time of the process. */

@@ -40,6 +40,11 @@ final class PodChanges implements AutoCloseable {
                 clusters, connections, Duration.ofSeconds(connections).dividedBy((long) perSecond * clusters.size()));
     }
 
+    /** One change at a time, with a pause after each, so that a reconcile seldom waits for a processor. */
+    static PodChanges oneAtATime(SimulatedClusters clusters) {
+        return new PodChanges(clusters, 1, Duration.ofMillis(60));
+    }
+
     /** Makes as many changes as the API server accepts. */
     static PodChanges asFastAsPossible(SimulatedClusters clusters) {
         return new PodChanges(clusters, CONNECTIONS, Duration.ofMillis(1));

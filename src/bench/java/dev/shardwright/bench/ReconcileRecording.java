@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jfr.consumer.EventStream;
 import jdk.jfr.consumer.RecordedEvent;
@@ -40,7 +42,7 @@ final class ReconcileRecording implements AutoCloseable {
         stream.startAsync();
     }
 
-    private record Reconcile(String cluster, Instant ended, double milliseconds) {}
+    private record Reconcile(String cluster, Instant ended, double milliseconds, long thread) {}
 
     /** Restarts the operator with a recording of its reconciles, and streams that recording. */
     static ReconcileRecording of(Installation installation) {
@@ -72,7 +74,15 @@ final class ReconcileRecording implements AutoCloseable {
 
     private static Reconcile reconcile(RecordedEvent event) {
         return new Reconcile(
-                event.getString("name"), event.getEndTime(), event.getDuration().toNanos() / 1e6);
+                event.getString("name"),
+                event.getEndTime(),
+                event.getDuration().toNanos() / 1e6,
+                event.getThread().getOSThreadId());
+    }
+
+    /** The Linux ids of the threads that have run a reconcile. */
+    Set<Long> threads() {
+        return reconciles.stream().map(Reconcile::thread).collect(Collectors.toSet());
     }
 
     /** The durations in milliseconds of the reconciles of the wanted clusters that ended in this period. */

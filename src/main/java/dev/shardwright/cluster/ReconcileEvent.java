@@ -11,7 +11,7 @@ import jdk.jfr.StackTrace;
 
 /** A reconcile of a cluster, as an event for the JDK Flight Recorder. It costs nothing without a recording. */
 @Name("dev.shardwright.Reconcile")
-@Label("Pass")
+@Label("Reconcile")
 @Category("Shardwright")
 @Description("One reconcile of one ElasticCluster")
 @StackTrace(false)
