@@ -48,15 +48,26 @@ public final class Applier {
 
     /** Applies one object of a resource if necessary. Returns the error, if there is one. */
     public <T extends HasMetadata> Optional<ApplyFailure> apply(HasMetadata owner, DesiredObject<T> wanted) {
+        return apply(owner, wanted, cached(wanted));
+    }
+
+    /**
+     * The same for an object whose content depends on the existing one.
+     *
+     * @param cached the existing object that the plan used. The cache may already have another version
+     */
+    public <T extends HasMetadata> Optional<ApplyFailure> apply(
+            HasMetadata owner, DesiredObject<T> wanted, Optional<T> cached) {
         try {
-            Optional<T> cached = cached(wanted);
             if (cached.isPresent() && upToDate.isUpToDate(wanted, cached.get())) {
                 return Optional.empty();
             }
             T object = wanted.make().get();
-            Optional<ApplyFailure> refusal = cached.isPresent()
-                    ? foreign(owner, cached.get(), wanted.title())
-                    : unseen(owner, object, wanted.title());
+            Optional<ApplyFailure> refusal = cached.or(() -> api.read(object))
+                    .flatMap(found -> foreign(owner, found, wanted.title())
+                            .or(() -> wasSeen(object, cached)
+                                    ? Optional.empty()
+                                    : Optional.of(unseen(object, found, wanted.title()))));
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -215,30 +226,25 @@ public final class Applier {
                                         !(existing instanceof StatefulSet) && Ownership.orphaned(owner, existing))));
     }
 
-    /** The caches contain only objects with the operator's label: before the first write, the API server is asked. */
-    private <T extends HasMetadata> Optional<ApplyFailure> unseen(HasMetadata owner, T wanted, String object) {
-        Optional<T> found = api.read(wanted);
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<ApplyFailure> refusal = foreign(owner, found.get(), object);
-        if (refusal.isPresent()) {
-            return refusal;
-        }
-        // If a user has removed the operator's labels, no cache contains the object any more.
-        restoreLabels(wanted, found.get());
-        return Optional.of(
-                new ApplyFailure(ApplyFailure.Kind.StaleCache, object, object + " is not in the operator's cache yet"));
+    /** Whether the plan knew the existing object: it finds the objects of a cluster in the caches, by their label. */
+    private static boolean wasSeen(HasMetadata wanted, Optional<? extends HasMetadata> cached) {
+        Optional<String> cluster = Labels.label(wanted, Labels.CLUSTER);
+        return cached.filter(found -> cluster.isEmpty() || cluster.equals(Labels.label(found, Labels.CLUSTER)))
+                .isPresent();
     }
 
-    /** Writes only the labels, because the other fields were created without knowledge of this object. */
-    private <T extends HasMetadata> void restoreLabels(T wanted, T live) {
+    /**
+     * Restores the labels if a user has removed or changed them. The other fields are not written, because they were
+     * planned without knowledge of the existing object.
+     */
+    private <T extends HasMetadata> ApplyFailure unseen(T wanted, T existing, String object) {
         Map<String, String> labels = wanted.getMetadata().getLabels();
         Map<String, String> kept =
-                Optional.ofNullable(live.getMetadata().getLabels()).orElse(Map.of());
+                Optional.ofNullable(existing.getMetadata().getLabels()).orElse(Map.of());
         if (!kept.entrySet().containsAll(labels.entrySet())) {
-            api.patchMetadata(live, labels, Map.of());
+            api.patchMetadata(existing, labels, Map.of());
         }
+        return new ApplyFailure(ApplyFailure.Kind.StaleCache, object, object + " is not in the operator's cache yet");
     }
 
     /** Removes the stored data about the objects of a resource. */

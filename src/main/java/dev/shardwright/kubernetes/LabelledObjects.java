@@ -1,18 +1,14 @@
 package dev.shardwright.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * The caches of the objects that belong to resources of one kind: one informer for each kind of object. A label of the
@@ -22,7 +18,7 @@ import java.util.stream.Collectors;
  * @param <P> the resource
  */
 public final class LabelledObjects<P extends HasMetadata> implements ObjectCache {
-    private final Map<Class<?>, InformerEventSource<?, P>> sources = new LinkedHashMap<>();
+    private final Map<Class<?>, IndexedInformer<?, P>> sources = new LinkedHashMap<>();
     private final EventSourceContext<P> context;
     private final Class<P> primary;
     private final String label;
@@ -41,15 +37,10 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
      * @param trimmer removes fields from each object
      */
     public <T extends HasMetadata> void add(Class<T> kind, String selector, Consumer<? super T> trimmer) {
-        InformerEventSourceConfiguration.Builder<T> informer = InformerConfigurations.on(kind, primary, trimmer);
-        sources.put(
-                kind,
-                new InformerEventSource<>(
-                        informer.withName(kind.getSimpleName())
-                                .withLabelSelector(selector)
-                                .withSecondaryToPrimaryMapper(this::owner)
-                                .build(),
-                        context));
+        var informer = InformerConfigurations.on(kind, primary, trimmer)
+                .withName(kind.getSimpleName())
+                .withLabelSelector(selector);
+        sources.put(kind, new IndexedInformer<>(informer, context, label));
     }
 
     public List<EventSource<?, P>> sources() {
@@ -58,7 +49,7 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
 
     /** All objects of a kind that have the label of the resource. */
     public <T extends HasMetadata> List<T> list(Class<T> kind, P resource) {
-        return List.copyOf(source(kind).getSecondaryResources(resource));
+        return source(kind).of(resource);
     }
 
     @Override
@@ -68,23 +59,11 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
 
     @Override
     public <T extends HasMetadata> void remember(Class<T> kind, T written, Optional<T> before) {
-        ResourceID id = ResourceID.fromResource(written);
-        if (before.isPresent()) {
-            source(kind).handleRecentResourceUpdate(id, written, before.get());
-        } else {
-            source(kind).handleRecentResourceCreate(id, written);
-        }
+        source(kind).remember(written, before);
     }
 
     @SuppressWarnings("unchecked") // The map is filled by kind, see add.
-    private <T extends HasMetadata> InformerEventSource<T, P> source(Class<T> kind) {
-        return (InformerEventSource<T, P>) sources.get(kind);
-    }
-
-    /** By label and not by owner: volume claims are kept without their owner, and other objects own the pods. */
-    private Set<ResourceID> owner(HasMetadata child) {
-        return Labels.label(child, label).stream()
-                .map(name -> new ResourceID(name, child.getMetadata().getNamespace()))
-                .collect(Collectors.toSet());
+    private <T extends HasMetadata> IndexedInformer<T, P> source(Class<T> kind) {
+        return (IndexedInformer<T, P>) sources.get(kind);
     }
 }

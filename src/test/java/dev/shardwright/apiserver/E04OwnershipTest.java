@@ -42,6 +42,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operator's labels or names on an object do not prove that the operator owns it. */
 @DisplayName("E4 labels and names do not prove ownership")
@@ -243,10 +245,11 @@ class E04OwnershipTest extends OperatorTest {
                 .isEqualTo("False"));
     }
 
-    /** An object without the label is not in the cache, so the operator plans as if the object did not exist. */
-    @Test
-    @DisplayName("E4 label removed from a Secret or a StatefulSet: the label is restored, and nothing else changes")
-    void onlyTheLabelIsRestored() {
+    /** The operator finds objects by their labels, so it plans as if the object did not exist. */
+    @ParameterizedTest(name = "{0}={1}")
+    @CsvSource({Labels.MANAGED_BY + ",", Labels.CLUSTER + ",", Labels.CLUSTER + ",other"})
+    @DisplayName("E4 label of a Secret or a StatefulSet removed or changed: it is restored, and nothing else changes")
+    void onlyTheLabelIsRestored(String label, String value) {
         create("es", SMALL);
         settle();
         stop();
@@ -254,8 +257,8 @@ class E04OwnershipTest extends OperatorTest {
         for (int i = 0; i < 5; i++) {
             boundClaim("data-es-data-" + i); // a bound volume may hold shards, so these nodes must not be removed
         }
-        change(statefulSet("es-data"), m -> m.getLabels().remove(Labels.MANAGED_BY));
-        change(secret("es-elastic-user"), m -> m.getLabels().remove(Labels.MANAGED_BY));
+        change(statefulSet("es-data"), m -> m.getLabels().compute(label, (name, before) -> value));
+        change(secret("es-elastic-user"), m -> m.getLabels().compute(label, (name, before) -> value));
         client.apps().statefulSets().inNamespace(namespace).withName("es-data").edit(s -> new StatefulSetBuilder(s)
                 .editSpec()
                 .withReplicas(5)
@@ -269,6 +272,17 @@ class E04OwnershipTest extends OperatorTest {
         assertThat(contents()).isEqualTo(contents);
         settle();
         assertThat(replicas("es-data")).isEqualTo(5);
+    }
+
+    @Test
+    @DisplayName("E4 label of a StatefulSet changed while the operator runs: it is restored at once")
+    void changedLabelCausesAReconcile() {
+        create("es", SMALL);
+        settle();
+        change(statefulSet("es-data"), m -> m.getLabels().put(Labels.CLUSTER, "other"));
+        patiently().untilAsserted(() -> assertThat(
+                        statefulSet("es-data").getMetadata().getLabels())
+                .containsAllEntriesOf(Labels.of("es")));
     }
 
     /** Its pods mount their files from ConfigMaps, and there is no ControllerRevision. */

@@ -13,6 +13,7 @@ import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.DesiredObject;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class PlanExecutor {
             plan.pools().stream()
                     .filter(target -> !foreign.containsKey(target.name()))
                     .flatMap(target -> pools.statefulSet(target).stream())
-                    .forEach(set -> apply(failures, cluster, set));
+                    .forEach(set -> apply(failures, cluster, seen, set));
             failures.addAll(foreign.values());
         }
         followSpec(failures, cluster, Writer.AfterPods);
@@ -100,7 +101,7 @@ public final class PlanExecutor {
         budgets(failures, cluster, seen, plan);
         new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry)
                 .withoutBootstrapSettings()
-                .forEach(set -> apply(failures, cluster, set));
+                .forEach(set -> apply(failures, cluster, seen, set));
         failures.addAll(actions.execute(cluster, plan.actions()));
         return List.copyOf(failures);
     }
@@ -190,5 +191,14 @@ public final class PlanExecutor {
 
     private void apply(List<ApplyFailure> failures, ElasticCluster cluster, DesiredObject<?> wanted) {
         applier.apply(cluster, wanted).ifPresent(failures::add);
+    }
+
+    /** The number of nodes was planned for the observed StatefulSet. With another one, it could stop nodes that hold data. */
+    private void apply(
+            List<ApplyFailure> failures, ElasticCluster cluster, Observation seen, DesiredObject<StatefulSet> wanted) {
+        Optional<StatefulSet> observed = seen.statefulSets().stream()
+                .filter(set -> set.getMetadata().getName().equals(wanted.name()))
+                .findFirst();
+        applier.apply(cluster, wanted, observed).ifPresent(failures::add);
     }
 }

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.resources.Services;
 import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.Children;
 import dev.shardwright.kubernetes.DesiredObject;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -62,10 +63,10 @@ class ApplierTest {
     @Test
     void removedLabelIsRestoredAlthoughTheSpecIsUnchanged() {
         apply("as it is");
-        kubernetes.changeMetadata(service -> service.getMetadata().getLabels().clear());
+        kubernetes.changeMetadata(service -> service.getMetadata().getLabels().remove(Labels.INSTANCE));
         apply("as it is");
         assertThat(kubernetes.writes).isEqualTo(2);
-        assertThat(kubernetes.live().getMetadata().getLabels()).isNotEmpty();
+        assertThat(kubernetes.live().getMetadata().getLabels()).containsKey(Labels.INSTANCE);
     }
 
     @Test

@@ -1,0 +1,90 @@
+package dev.shardwright.cluster.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.PendingDeletions;
+import dev.shardwright.kubernetes.Applier;
+import dev.shardwright.kubernetes.ApplyFailure;
+import dev.shardwright.kubernetes.Children;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The cache can change between the observation and the writes of one reconcile. */
+class PlanExecutorTest {
+    private final Scene scene = Scene.running("master 3 master", "data 2 data");
+    private StatefulSet live = Scene.running("master 3 master", "data 5 data")
+            .statefulSets(set -> set.getMetadata().setResourceVersion("newer"))
+            .observe()
+            .statefulSet("data")
+            .orElseThrow();
+
+    @Test
+    void statefulSetThatWasNotObservedKeepsItsNodes() {
+        assertThat(act(scene.withoutStatefulSet("data")))
+                .extracting(ApplyFailure::kind)
+                .containsExactly(ApplyFailure.Kind.StaleCache);
+        assertThat(live.getSpec().getReplicas()).isEqualTo(5);
+    }
+
+    @Test
+    void statefulSetThatGrewAfterTheObservationKeepsItsNodes() {
+        assertThat(act(scene.statefulSets(set -> set.getMetadata().setResourceVersion("older"))))
+                .extracting(ApplyFailure::object)
+                .containsExactly("StatefulSet es-data");
+        assertThat(live.getSpec().getReplicas()).isEqualTo(5);
+    }
+
+    private List<ApplyFailure> act(Scene observed) {
+        Kubernetes kubernetes = new Kubernetes();
+        PlanExecutor executor = new PlanExecutor(
+                new Applier(kubernetes, kubernetes),
+                new KubernetesActions(kubernetes, kubernetes, new PendingDeletions()),
+                new ClaimCheck(kubernetes, kubernetes),
+                (cluster, steps) -> {},
+                "registry.example");
+        return executor.act(observed.wanted(), observed.observe(), observed.plan(), Fixtures.noCredentials());
+    }
+
+    /** An API server and a cache that store only the StatefulSet of the pool data. */
+    private final class Kubernetes extends NoKubernetes implements Children {
+        @Override
+        public <T extends HasMetadata> T apply(T object) {
+            if (object instanceof StatefulSet set && read(set).isPresent()) {
+                String version = set.getMetadata().getResourceVersion();
+                if (version != null && !version.equals(live.getMetadata().getResourceVersion())) {
+                    throw new KubernetesClientException("the object has been modified", 409, null);
+                }
+                live = set;
+            }
+            return object;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // An object has its own class.
+        public <T extends HasMetadata> Optional<T> read(T like) {
+            return get((Class<T>) like.getClass(), "", like.getMetadata().getName());
+        }
+
+        @Override
+        public <T extends HasMetadata> Optional<T> get(Class<T> kind, String namespace, String name) {
+            return Optional.of(live)
+                    .filter(set -> kind.isInstance(set) && name.equals("es-data"))
+                    .map(kind::cast);
+        }
+
+        @Override
+        public <T extends HasMetadata> List<T> list(Class<T> kind, ElasticCluster cluster) {
+            return List.of();
+        }
+
+        @Override
+        public <T extends HasMetadata> void remember(Class<T> kind, T written, Optional<T> before) {}
+    }
+}
