@@ -42,9 +42,10 @@ public final class Planner {
     public static Plan plan(
             ElasticCluster cluster, Observation seen, List<Problem> known, Instant now, Set<NodeRule> off) {
         BootstrapDecision bootstrap = BootstrapRule.decide(BootstrapView.of(cluster, seen, now));
+        Map<String, String> revisions = Revision.digests(cluster, seen.secureSettings());
         List<Problem> problems = new ArrayList<>();
         bootstrap.problem().ifPresent(problems::add);
-        problems.addAll(SpecRule.check(cluster, seen));
+        problems.addAll(SpecRule.check(cluster, seen, revisions));
         DeletedVolumes.hibernation(cluster, seen).ifPresent(problems::add);
         problems.addAll(known);
         boolean paused = cluster.getSpec().paused();
@@ -53,7 +54,6 @@ public final class Planner {
         UpgradeRule.hold(cluster, seen, bootstrap, now).ifPresent(problems::add);
         boolean mayAct = mayGrow && problems.isEmpty();
 
-        Map<String, String> revisions = Revision.digests(cluster, seen.secureSettings());
         List<NodeView> inventory = NodeInventory.of(cluster, seen, revisions, now);
         PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, now);
         List<NodePlan> nodes = NodePlanner.plan(s, ignored(cluster, off));

@@ -14,7 +14,6 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.resources.Heap;
 import dev.shardwright.cluster.resources.OwnedSettings;
 import dev.shardwright.cluster.resources.PodFiles;
-import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.ProtectedPodFields;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.cluster.resources.TemplateOverlay;
@@ -67,16 +66,28 @@ public enum SpecRule {
     /** The Secrets of all users and roles must exist and have the required keys. */
     SecretMissing(SpecRule::secretMissing);
 
-    private final BiFunction<ElasticCluster, Observation, List<Problem>> rule;
+    private final Check rule;
 
-    SpecRule(BiFunction<ElasticCluster, Observation, List<Problem>> rule) {
+    private interface Check {
+        List<Problem> apply(ElasticCluster cluster, Observation seen, Map<String, String> revisions);
+    }
+
+    SpecRule(Check rule) {
         this.rule = rule;
     }
 
-    /** All problems of a spec, in the order of the rules. */
-    public static List<Problem> check(ElasticCluster cluster, Observation seen) {
+    SpecRule(BiFunction<ElasticCluster, Observation, List<Problem>> rule) {
+        this((cluster, seen, revisions) -> rule.apply(cluster, seen));
+    }
+
+    /**
+     * All problems of a spec, in the order of the rules.
+     *
+     * @param revisions the revision that the spec requires, by pool
+     */
+    static List<Problem> check(ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         return Stream.of(values())
-                .flatMap(r -> r.rule.apply(cluster, seen).stream())
+                .flatMap(r -> r.rule.apply(cluster, seen, revisions).stream())
                 .toList();
     }
 
@@ -120,12 +131,12 @@ public enum SpecRule {
     }
 
     /** Without the role, a node does not start if its volume holds data for it. Only a drain moves this data. */
-    private static List<Problem> roleRemoved(ElasticCluster cluster, Observation seen) {
+    private static List<Problem> roleRemoved(ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
             seen.statefulSet(pool.name())
                     .filter(set -> seen.claims().stream().anyMatch(c -> isOf(c, pool.name())))
-                    .flatMap(set -> lost(set, pool, cluster, seen))
+                    .flatMap(set -> lost(set, pool, revisions.get(pool.name()), cluster, seen))
                     .ifPresent(lost -> problems.add(invalid("spec.nodePools[" + pool.name()
                             + "].roles: the nodes of this pool " + lost + ". Add a pool with the new roles, then"
                             + " remove this one: its shards are moved first")));
@@ -134,7 +145,8 @@ public enum SpecRule {
     }
 
     /** What the nodes of a pool can do now and could not do after the change. */
-    private static Optional<String> lost(StatefulSet set, NodePool pool, ElasticCluster cluster, Observation seen) {
+    private static Optional<String> lost(
+            StatefulSet set, NodePool pool, String revision, ElasticCluster cluster, Observation seen) {
         Map<String, String> labels = set.getSpec().getTemplate().getMetadata().getLabels();
         if (labels.containsKey(Labels.HOLDS_SHARDS) && !pool.holdsShards()) {
             return Optional.of("hold shards, and do not start without a data role");
@@ -148,12 +160,7 @@ public enum SpecRule {
         }
         // If the record is missing, it is unknown whether the nodes could be elected.
         boolean onlyVoted = roles(set, cluster, seen).contains(NodeRole.VOTING_ONLY.elasticsearchName());
-        // The digest is calculated last, because it takes the most time.
-        boolean lost = !onlyVoted
-                && !Observation.revisionOf(set)
-                        .equals(PodInputs.of(cluster, pool, seen.secureSettings())
-                                .revision());
-        return lost
+        return !onlyVoted && !Observation.revisionOf(set).equals(revision)
                 ? Optional.of("can be elected master, and this is not possible with voting_only")
                 : Optional.empty();
     }
@@ -189,12 +196,13 @@ public enum SpecRule {
                 .toList();
     }
 
-    private static List<Problem> configTooLong(ElasticCluster cluster, Observation seen) {
+    private static List<Problem> configTooLong(
+            ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
             boolean none = cluster.getSpec().config().isEmpty() && pool.config().isEmpty();
             int size = none ? 0 : PodFiles.settingsKibibytes(cluster, pool);
-            if (size > PodFiles.MOST_KIBIBYTES && !isFrozen(pool, cluster, seen)) {
+            if (size > PodFiles.MOST_KIBIBYTES && !isFrozen(pool, cluster, seen, revisions)) {
                 problems.add(invalid("spec.nodePools[" + pool.name() + "].config: together with spec.config, the"
                         + " elasticsearch.yml has " + size + " KiB, but at most " + PodFiles.MOST_KIBIBYTES
                         + " KiB can be passed to a pod: shorten the longest values"));
@@ -204,9 +212,10 @@ public enum SpecRule {
     }
 
     /** Whether the pod template for this spec was accepted before. It is then not created again. */
-    private static boolean isFrozen(NodePool pool, ElasticCluster cluster, Observation seen) {
-        String revision = PodInputs.of(cluster, pool, seen.secureSettings()).revision();
-        return seen.frozenTemplate(cluster, pool.name(), revision).isPresent();
+    private static boolean isFrozen(
+            NodePool pool, ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
+        return seen.frozenTemplate(cluster, pool.name(), revisions.get(pool.name()))
+                .isPresent();
     }
 
     private static List<Problem> invalidResources(ElasticCluster cluster, Observation seen) {
@@ -232,7 +241,7 @@ public enum SpecRule {
         return problems;
     }
 
-    private static List<Problem> invalidHeap(ElasticCluster cluster, Observation seen) {
+    private static List<Problem> invalidHeap(ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
             String field = "spec.nodePools[" + pool.name() + "]";
@@ -240,7 +249,7 @@ public enum SpecRule {
             Optional<Long> heap = Heap.mebibytes(pool);
             if (limit.isEmpty() || heap.isEmpty()) {
                 problems.add(invalid(field + ": resources.limits.memory or heap is not a quantity such as 2Gi"));
-            } else if (heap.get() * 1024 * 1024 >= limit.get() && !wasAccepted(pool, cluster, seen)) {
+            } else if (heap.get() * 1024 * 1024 >= limit.get() && !wasAccepted(pool, cluster, seen, revisions)) {
                 problems.add(invalid(field + ".heap: " + heap.get() + "Mi of heap are too much for a memory limit"
                         + " of "
                         + limit.get() / 1024 / 1024 + "Mi: Elasticsearch needs about the same amount outside the"
@@ -256,20 +265,22 @@ public enum SpecRule {
      * Earlier operator versions accepted more fields. If a cluster has formed with them, it is not changed until the
      * pool changes, because that restarts its nodes anyway.
      */
-    private static boolean wasAccepted(NodePool pool, ElasticCluster cluster, Observation seen) {
+    private static boolean wasAccepted(
+            NodePool pool, ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         boolean formed = cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
-        return formed && isFrozen(pool, cluster, seen);
+        return formed && isFrozen(pool, cluster, seen, revisions);
     }
 
-    private static List<Problem> invalidPodTemplate(ElasticCluster cluster, Observation seen) {
+    private static List<Problem> invalidPodTemplate(
+            ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
-            if (pool.podTemplate().isEmpty() || wasAccepted(pool, cluster, seen)) {
+            if (pool.podTemplate().isEmpty() || wasAccepted(pool, cluster, seen, revisions)) {
                 continue;
             }
             Consumer<String> report = problem -> problems.add(new Problem(
                     ConditionReason.InvalidPodTemplate, "spec.nodePools[" + pool.name() + "].podTemplate: " + problem));
-            if (!isFrozen(pool, cluster, seen)) {
+            if (!isFrozen(pool, cluster, seen, revisions)) {
                 TemplateOverlay.problem(pool.podTemplate()).ifPresent(report);
             }
             ProtectedPodFields.changes(cluster, pool).forEach(report);

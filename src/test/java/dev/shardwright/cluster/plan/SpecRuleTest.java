@@ -8,6 +8,8 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.World;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -139,9 +141,8 @@ class SpecRuleTest {
                 "podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name: ELASTIC_PASSWORD, value: x}]}]}}\n";
         ElasticCluster running = Fixtures.formed(Fixtures.clusterOfPool(field));
         World world = World.settled(running);
-        assertThat(SpecRule.check(running, world.observe())).isEmpty();
-        assertThat(SpecRule.check(
-                        Fixtures.formed(Fixtures.clusterOfPool(field + "config: {a.b: c}\n")), world.observe()))
+        assertThat(check(running, world.observe())).isEmpty();
+        assertThat(check(Fixtures.formed(Fixtures.clusterOfPool(field + "config: {a.b: c}\n")), world.observe()))
                 .singleElement()
                 .satisfies(p -> assertThat(p.message()).contains("ELASTIC_PASSWORD"));
     }
@@ -177,9 +178,8 @@ class SpecRuleTest {
                 """;
         ElasticCluster running = Fixtures.formed(Fixtures.clusterOfPool(fields));
         World world = World.settled(running);
-        assertThat(SpecRule.check(running, world.observe())).isEmpty();
-        assertThat(SpecRule.check(
-                        Fixtures.formed(Fixtures.clusterOfPool(fields + "config: {a.b: c}\n")), world.observe()))
+        assertThat(check(running, world.observe())).isEmpty();
+        assertThat(check(Fixtures.formed(Fixtures.clusterOfPool(fields + "config: {a.b: c}\n")), world.observe()))
                 .singleElement()
                 .satisfies(p -> assertThat(p.message()).contains("too much"));
     }
@@ -200,7 +200,7 @@ class SpecRuleTest {
     void missingSecretsAreNamedWithTheirField(String spec, String field) {
         ElasticCluster cluster = Fixtures.clusterWith(spec);
         for (World world : List.of(new World(cluster), new World(cluster).secret("s", Optional.empty()))) {
-            assertThat(SpecRule.check(cluster, world.observe())).singleElement().satisfies(p -> {
+            assertThat(check(cluster, world.observe())).singleElement().satisfies(p -> {
                 assertThat(p.reason()).isEqualTo(ConditionReason.SecretMissing);
                 assertThat(p.message()).startsWith(field + ": there is no Secret s in this namespace");
             });
@@ -217,7 +217,7 @@ class SpecRuleTest {
     void secretsThatLackAKeyAreNamed(String spec, String key, String message) {
         ElasticCluster cluster = Fixtures.clusterWith(spec);
         Secret secret = new SecretBuilder().withData(Map.of(key, "eA==")).build();
-        assertThat(SpecRule.check(
+        assertThat(check(
                         cluster,
                         new World(cluster).secret("s", Optional.of(secret)).observe()))
                 .singleElement()
@@ -322,6 +322,10 @@ class SpecRuleTest {
     }
 
     private static List<Problem> check(ElasticCluster cluster) {
-        return SpecRule.check(cluster, new World(cluster).observe());
+        return check(cluster, new World(cluster).observe());
+    }
+
+    private static List<Problem> check(ElasticCluster cluster, Observation seen) {
+        return SpecRule.check(cluster, seen, Revision.digests(cluster, seen.secureSettings()));
     }
 }
