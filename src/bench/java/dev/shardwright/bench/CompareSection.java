@@ -113,16 +113,16 @@ final class CompareSection implements Section {
                 Pause.of("warm-up of the JIT compiler", BenchSetting.ROUND.seconds());
                 int changesBefore = changes.made();
                 double cpuBefore = operator.process().cpu();
-                double threadsBefore = operator.process().cpu(reconciles.threads());
+                double reconcileCpuBefore = operator.process().cpu(reconciles.threads());
                 Instant from = Instant.now();
                 Pause.of("reconciles", BenchSetting.ROUND.seconds().multipliedBy(2));
                 double cpu = (operator.process().cpu() - cpuBefore) * 1000 / (changes.made() - changesBefore);
-                double threads = operator.process().cpu(reconciles.threads()) - threadsBefore;
+                double reconcileCpu = operator.process().cpu(reconciles.threads()) - reconcileCpuBefore;
                 List<Double> times = reconciles.between(from, Instant.now(), cluster -> true);
                 return List.of(
                         new Result("10 clusters: a reconcile, median, ms", Percentile.of(times, 0.5)),
                         new Result("10 clusters: a reconcile, 99th percentile, ms", Percentile.of(times, 0.99)),
-                        new Result("10 clusters: CPU of a reconcile, ms", threads * 1000 / times.size()),
+                        new Result("10 clusters: CPU of a reconcile, ms", reconcileCpu * 1000 / times.size()),
                         new Result("10 clusters: CPU for a change of a pod, ms", cpu));
             }
         }

@@ -138,19 +138,6 @@ public record NodePool(
         podTemplate = podTemplate == null ? Map.of() : podTemplate;
     }
 
-    /** A pool without autoscaling. */
-    public NodePool(
-            String name,
-            Integer replicas,
-            List<NodeRole> roles,
-            ResourceRequirements resources,
-            String heap,
-            Storage storage,
-            Map<String, Object> config,
-            Map<String, Object> podTemplate) {
-        this(name, replicas, roles, resources, heap, storage, config, podTemplate, null);
-    }
-
     public NodePool sized(int nodes, String volume) {
         return NodePoolBuilder.builder(this)
                 .replicas(nodes)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.Autoscaling;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Planner;
@@ -32,16 +33,9 @@ class DiskPollPolicyTest {
     private static NodePool scaling(NodePool p) {
         return p.isMasterEligible()
                 ? p
-                : new NodePool(
-                        p.name(),
-                        p.replicas(),
-                        p.roles(),
-                        p.resources(),
-                        p.heap(),
-                        p.storage(),
-                        p.config(),
-                        p.podTemplate(),
-                        new Autoscaling(1, 5, null, null, null, null, null));
+                : NodePoolBuilder.builder(p)
+                        .autoscaling(new Autoscaling(1, 5, null, null, null, null, null))
+                        .build();
     }
 
     private Optional<Duration> until(ElasticCluster cluster, ElasticsearchFacts facts, int second) {

@@ -141,12 +141,7 @@ public final class Cluster {
 
     /** The pod with this name, if it exists. */
     public Optional<Pod> pod(String pod) {
-        return Optional.ofNullable(namespace
-                .client()
-                .pods()
-                .inNamespace(namespace.name())
-                .withName(pod)
-                .get());
+        return namespace.pod(pod);
     }
 
     public List<StatefulSet> statefulSets() {

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Document;
@@ -54,14 +53,18 @@ public final class S3Server {
     /** Starts it again after {@link #stop}, with the same objects. */
     public void start() {
         apply(1);
-        Waiting.until("the S3 server", Cluster.FORMATION, () -> "", () -> pod().filter(this::serves)
+        Waiting.until("the S3 server", Cluster.FORMATION, () -> "", () -> namespace
+                .pod(POD)
+                .filter(this::serves)
                 .isPresent());
     }
 
     /** Deletes its pod, so that requests fail. */
     public void stop() {
         apply(0);
-        Waiting.until("the S3 server to stop", Duration.ofMinutes(2), () -> "", () -> pod().isEmpty());
+        Waiting.until("the S3 server to stop", Duration.ofMinutes(2), () -> "", () -> namespace
+                .pod(POD)
+                .isEmpty());
     }
 
     /** Replaces its keys with random ones. It then rejects the old keys. */
@@ -123,15 +126,6 @@ public final class S3Server {
                         "ACCESS_KEY", keys.access(),
                         "SECRET_KEY", keys.secret(),
                         "REPLICAS", String.valueOf(replicas))));
-    }
-
-    private Optional<Pod> pod() {
-        return Optional.ofNullable(namespace
-                .client()
-                .pods()
-                .inNamespace(namespace.name())
-                .withName(POD)
-                .get());
     }
 
     private boolean serves(Pod pod) {

@@ -7,6 +7,7 @@ import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Assumptions;
@@ -67,6 +69,11 @@ public final class TestNamespace implements AutoCloseable {
 
     public String name() {
         return name;
+    }
+
+    public Optional<Pod> pod(String pod) {
+        return Optional.ofNullable(
+                client().pods().inNamespace(name()).withName(pod).get());
     }
 
     public KubernetesClient client() {

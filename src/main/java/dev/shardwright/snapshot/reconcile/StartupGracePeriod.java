@@ -15,7 +15,8 @@ import java.util.function.BiPredicate;
  * this time has not begun.
  */
 public final class StartupGracePeriod {
-    private static final Duration PERIOD = Duration.ofSeconds(15);
+    /** For this time, a cluster that the operator does not know is not reported as missing. */
+    private static final Duration UNTIL_REPORTED = Duration.ofSeconds(15);
     /** After this time, even an operator with a thousand ElasticClusters has reconciled all of them. */
     private static final Duration ALL_SEEN = Duration.ofMinutes(2);
 
@@ -34,7 +35,7 @@ public final class StartupGracePeriod {
      * one.
      */
     public boolean mayNotKnow(ClusterResolver.Lookup lookup) {
-        return isMissing(lookup, PERIOD);
+        return isMissing(lookup, UNTIL_REPORTED);
     }
 
     /** Whether a deletion must wait, because the ElasticCluster exists and was not reconciled yet. */

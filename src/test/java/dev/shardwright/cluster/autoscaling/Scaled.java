@@ -4,6 +4,7 @@ import dev.shardwright.api.Autoscaling;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
@@ -124,16 +125,9 @@ final class Scaled {
 
     private NodePool scaling(NodePool p) {
         return targets.containsKey(p.name())
-                ? new NodePool(
-                        p.name(),
-                        p.replicas(),
-                        p.roles(),
-                        p.resources(),
-                        p.heap(),
-                        p.storage(),
-                        p.config(),
-                        p.podTemplate(),
-                        Serialization.unmarshal("---\n{" + targets.get(p.name()) + "}", Autoscaling.class))
+                ? NodePoolBuilder.builder(p)
+                        .autoscaling(Serialization.unmarshal("---\n{" + targets.get(p.name()) + "}", Autoscaling.class))
+                        .build()
                 : p;
     }
 

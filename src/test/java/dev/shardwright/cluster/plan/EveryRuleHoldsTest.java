@@ -211,7 +211,7 @@ class EveryRuleHoldsTest {
         Case theCase = CASES.get(rule);
         assertThat(blockingRule(theCase.scene().planWithout(rule), theCase.node()))
                 .as("another rule that blocks the node")
-                .isIn(Optional.empty(), nextRule(rule));
+                .isEqualTo(nextRule(rule));
     }
 
     private static Optional<NodeRule> blockingRule(Plan plan, String node) {
@@ -225,9 +225,8 @@ class EveryRuleHoldsTest {
     /** For steps that follow each other: the rule that blocks the node when the given rule is disabled. */
     private static Optional<NodeRule> nextRule(NodeRule rule) {
         return switch (rule) {
-            case ReplacementsNotJoined, NoRoomForShards -> Optional.of(NodeRule.DrainInProgress);
+            case NoRoomForShards -> Optional.of(NodeRule.DrainInProgress);
             case HigherOrdinalNotDraining -> Optional.of(NodeRule.HigherOrdinalNotRemoved);
-            case LastMaster -> Optional.of(NodeRule.StillInVotingConfiguration);
             default -> Optional.empty();
         };
     }

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.Http;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Storage;
 import dev.shardwright.api.Update;
@@ -105,42 +106,31 @@ record SpecEditor(ElasticClusterSpec spec) {
 
     /** A copy of the pool with another name and other roles. */
     static NodePool roles(NodePool p, String name, List<NodeRole> roles) {
-        return new NodePool(
-                name, p.replicas(), roles, p.resources(), p.heap(), p.storage(), p.config(), p.podTemplate());
+        return NodePoolBuilder.builder(p).name(name).roles(roles).build();
     }
 
     static NodePool replicas(NodePool p, int replicas) {
-        return new NodePool(
-                p.name(), replicas, p.roles(), p.resources(), p.heap(), p.storage(), p.config(), p.podTemplate());
+        return NodePoolBuilder.builder(p).replicas(replicas).build();
     }
 
     static NodePool named(NodePool p, String name) {
-        return new NodePool(
-                name, p.replicas(), p.roles(), p.resources(), p.heap(), p.storage(), p.config(), p.podTemplate());
+        return NodePoolBuilder.builder(p).name(name).build();
     }
 
     /** A copy of the pool with this number of additional gibibytes of storage. */
     static NodePool grown(NodePool p, int more) {
         int now = Integer.parseInt(p.storage().size().replace("Gi", ""));
-        return new NodePool(
-                p.name(),
-                p.replicas(),
-                p.roles(),
-                p.resources(),
-                p.heap(),
-                new Storage(now + more + "Gi", p.storage().storageClassName()),
-                p.config(),
-                p.podTemplate());
+        return NodePoolBuilder.builder(p)
+                .storage(new Storage(now + more + "Gi", p.storage().storageClassName()))
+                .build();
     }
 
     static NodePool config(NodePool p, Map<String, Object> config) {
-        return new NodePool(
-                p.name(), p.replicas(), p.roles(), p.resources(), p.heap(), p.storage(), config, p.podTemplate());
+        return NodePoolBuilder.builder(p).config(config).build();
     }
 
     static NodePool podTemplate(NodePool p, Map<String, Object> template) {
-        return new NodePool(
-                p.name(), p.replicas(), p.roles(), p.resources(), p.heap(), p.storage(), p.config(), template);
+        return NodePoolBuilder.builder(p).podTemplate(template).build();
     }
 
     private ElasticClusterSpec with(
