@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.actions.ClaimCheck;
 import dev.shardwright.cluster.actions.ClientPodShell;
 import dev.shardwright.cluster.actions.KubernetesActions;
+import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.actions.SecureSettingsLoader;
 import dev.shardwright.cluster.observation.CertificateWatch;
@@ -110,6 +111,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private ClusterResources<IndexLifecycle> lifecycles;
     private Applier applier;
     private ClusterWatches watches;
+    private Observer observer;
+    private LabelRepair labels;
     private Reconciliation reconciliation;
 
     /**
@@ -160,8 +163,9 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
                 new ClaimCheck(api, caches),
                 monitor,
                 registry);
-        reconciliation = new Reconciliation(
-                new Observer(caches, externalState, expectations), this::credentials, executor, this::plan);
+        observer = new Observer(caches, externalState, expectations);
+        labels = new LabelRepair(api, caches);
+        reconciliation = new Reconciliation(this::credentials, executor, this::plan);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(caches.sources());
         sources.add(creationFailures.source());
         sources.add(repositories.source());
@@ -199,8 +203,13 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         }
         forgetEarlier(cluster);
         try {
-            ReconcileResult result =
-                    reconciliation.run(WebIdentity.addTo(cluster, repositories(cluster)), clock.instant());
+            Instant now = clock.instant();
+            ElasticCluster asked = WebIdentity.addTo(cluster, repositories(cluster));
+            Observation seen = observer.observe(asked);
+            if (labels.restore(asked, seen)) {
+                return requeueSoon();
+            }
+            ReconcileResult result = reconciliation.run(asked, seen, now);
             Optional<Duration> reading = watches.follow(cluster, result);
             return isGone(cluster, context) ? requeueSoon() : report(cluster, result, reading, context);
         } finally {
@@ -221,7 +230,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
                 .isEmpty();
     }
 
-    /** For a cluster that was created again in the meantime. It has no effect if there is none. */
+    /** It has no effect if the cluster no longer exists. */
     private static UpdateControl<ElasticCluster> requeueSoon() {
         return UpdateControl.<ElasticCluster>noUpdate().rescheduleAfter(SOON);
     }

@@ -7,7 +7,6 @@ import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.plan.QuantityNotation;
@@ -18,9 +17,8 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.List;
 
-/** One reconcile of one cluster without the report: observe, plan, act. */
+/** The middle of a reconcile of one cluster: plans from an observation, and acts. */
 public final class Reconciliation {
-    private final Observer observer;
     private final CredentialsSource credentialsSource;
     private final PlanExecutor executor;
     private final Planning planning;
@@ -38,16 +36,13 @@ public final class Reconciliation {
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    public Reconciliation(
-            Observer observer, CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
-        this.observer = observer;
+    public Reconciliation(CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
         this.credentialsSource = credentialsSource;
         this.executor = executor;
         this.planning = planning;
     }
 
-    public ReconcileResult run(ElasticCluster asked, Instant now) {
-        Observation found = observer.observe(asked);
+    public ReconcileResult run(ElasticCluster asked, Observation found, Instant now) {
         ElasticCluster sized = AutoscaledSizes.applyTo(asked, found);
         Credentials credentials = credentialsSource.reconcile(sized, found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());

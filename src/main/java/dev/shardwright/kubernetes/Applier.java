@@ -238,12 +238,7 @@ public final class Applier {
      * planned without knowledge of the existing object.
      */
     private <T extends HasMetadata> ApplyFailure unseen(T wanted, T existing, String object) {
-        Map<String, String> labels = wanted.getMetadata().getLabels();
-        Map<String, String> kept =
-                Optional.ofNullable(existing.getMetadata().getLabels()).orElse(Map.of());
-        if (!kept.entrySet().containsAll(labels.entrySet())) {
-            api.patchMetadata(existing, labels, Map.of());
-        }
+        api.restoreLabels(existing, wanted.getMetadata().getLabels());
         return new ApplyFailure(ApplyFailure.Kind.StaleCache, object, object + " is not in the operator's cache yet");
     }
 

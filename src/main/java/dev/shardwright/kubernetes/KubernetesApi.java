@@ -1,6 +1,7 @@
 package dev.shardwright.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,4 +31,17 @@ public interface KubernetesApi {
 
     /** Deletes exactly this version of the object: its resourceVersion is a precondition. */
     void delete(HasMetadata object);
+
+    /** Sets the labels by which the caches find an object. Sends no request if the object has them. */
+    default void restoreLabels(HasMetadata object, Map<String, String> labels) {
+        Map<String, String> changes = new HashMap<>(labels);
+        if (labels.containsKey(Labels.CLUSTER)) {
+            changes.put(Labels.KIBANA, null); // the caches of clusters exclude objects with this label
+        }
+        changes.entrySet()
+                .removeIf(label -> Labels.label(object, label.getKey()).equals(Optional.ofNullable(label.getValue())));
+        if (!changes.isEmpty()) {
+            patchMetadata(object, changes, Map.of());
+        }
+    }
 }

@@ -174,6 +174,7 @@ public final class Fixtures {
     public static Credentials noCredentials() {
         return new Credentials(
                 List.of(),
+                name -> Optional.empty(),
                 "",
                 List.of(),
                 Optional.empty(),

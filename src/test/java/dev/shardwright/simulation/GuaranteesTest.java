@@ -286,8 +286,8 @@ class GuaranteesTest {
         world = world(
                 SPEC,
                 false,
-                (observer, credentialsSource, executor) ->
-                        new Reconciliation(observer, credentialsSource, executor, (cluster, seen, known, now) -> {
+                (credentialsSource, executor) ->
+                        new Reconciliation(credentialsSource, executor, (cluster, seen, known, now) -> {
                             throw new IllegalStateException("simulated");
                         }));
         world.operator().start();

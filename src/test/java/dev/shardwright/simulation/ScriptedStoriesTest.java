@@ -67,8 +67,7 @@ class ScriptedStoriesTest {
     @Test
     @DisplayName("E5 a guarantee breaks if pods without a StatefulSet are not counted")
     void orphanedPodsHaveToBeCounted() {
-        ReconciliationFactory blind = (observer, credentialsSource, executor) -> new Reconciliation(
-                observer,
+        ReconciliationFactory blind = (credentialsSource, executor) -> new Reconciliation(
                 credentialsSource,
                 executor,
                 (cluster, seen, known, now) ->

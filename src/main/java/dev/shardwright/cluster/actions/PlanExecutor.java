@@ -154,7 +154,10 @@ public final class PlanExecutor {
     /** In order, up to the first that fails: a certificate must not exist before its certificate authority. */
     private void secrets(List<ApplyFailure> failures, ElasticCluster cluster, Credentials credentials) {
         for (Secret secret : credentials.secrets()) {
-            Optional<ApplyFailure> failure = applier.apply(cluster, DesiredObject.of(Secret.class, secret));
+            Optional<ApplyFailure> failure = applier.apply(
+                    cluster,
+                    DesiredObject.of(Secret.class, secret),
+                    credentials.stored().apply(secret.getMetadata().getName()));
             if (failure.isPresent()) {
                 failures.add(failure.get());
                 return;

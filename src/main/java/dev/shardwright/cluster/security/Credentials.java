@@ -7,12 +7,14 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
  * The Secrets of a cluster.
  *
  * @param secrets the desired Secrets, in the order in which they must be written. If one cannot be written, those after
  *     it are not written either, because they may depend on it
+ * @param stored the existing Secret from which each desired one was created, by name
  * @param operatorPassword the password of the operator's own user in Elasticsearch
  * @param trustedCertificates the certificates of the authorities for the HTTP port in PEM format; empty without TLS
  * @param pinnedCertificate the user's own certificate, which is trusted without other checks
@@ -27,6 +29,7 @@ import java.util.OptionalInt;
  */
 public record Credentials(
         List<Secret> secrets,
+        Function<String, Optional<Secret>> stored,
         String operatorPassword,
         List<String> trustedCertificates,
         Optional<String> pinnedCertificate,

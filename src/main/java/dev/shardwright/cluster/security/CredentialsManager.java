@@ -12,6 +12,7 @@ import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class CredentialsManager {
     /**
      * The credentials of a cluster.
      *
-     * @param stored the stored Secrets, by name. Those that do not belong to the cluster are neither used nor replaced
+     * @param cached the stored Secrets, by name. Those that do not belong to the cluster are neither used nor replaced
      * @param userSecrets the Secrets in the spec
      * @param repositories what the repositories of the cluster need
      * @param kibanas the Kibanas of the cluster
@@ -42,7 +43,7 @@ public final class CredentialsManager {
      */
     public Credentials reconcile(
             ElasticCluster cluster,
-            Function<String, Optional<Secret>> stored,
+            Function<String, Optional<Secret>> cached,
             Function<String, Optional<Secret>> userSecrets,
             RepositoryNeeds repositories,
             List<Kibana> kibanas,
@@ -51,6 +52,9 @@ public final class CredentialsManager {
             boolean reload,
             Instant now) {
         String name = cluster.getMetadata().getName();
+        // Each Secret is read once. One that appears in the cache later must not be replaced by new keys.
+        Map<String, Optional<Secret>> read = new HashMap<>();
+        Function<String, Optional<Secret>> stored = secret -> read.computeIfAbsent(secret, cached);
         Function<String, Optional<Secret>> existing =
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
         CertificateManager.Result certificates =
@@ -79,6 +83,7 @@ public final class CredentialsManager {
         problems.addAll(taken(cluster, stored, secrets));
         return new Credentials(
                 List.copyOf(secrets),
+                stored,
                 SecretData.text(Optional.of(operator), "password").orElseThrow(),
                 certificates.trusted(),
                 certificates.pinned(),

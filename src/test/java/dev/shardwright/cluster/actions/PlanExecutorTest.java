@@ -6,19 +6,27 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.PendingDeletions;
+import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Children;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The cache can change between the observation and the writes of one reconcile. */
 class PlanExecutorTest {
     private final Scene scene = Scene.running("master 3 master", "data 2 data");
+    private final Map<String, Secret> secrets = new HashMap<>();
     private StatefulSet live = Scene.running("master 3 master", "data 5 data")
             .statefulSets(set -> set.getMetadata().setResourceVersion("newer"))
             .observe()
@@ -41,7 +49,34 @@ class PlanExecutorTest {
         assertThat(live.getSpec().getReplicas()).isEqualTo(5);
     }
 
+    @Test
+    void secretThatAppearsDuringAReconcileKeepsItsKeys() {
+        Secret existing = credentials().secrets().getFirst();
+        Credentials withNewKeys = credentials();
+        secrets.put(existing.getMetadata().getName(), existing);
+        act(scene.statefulSets(set -> set.getMetadata().setResourceVersion("older")), withNewKeys);
+        assertThat(secrets.values()).containsExactly(existing);
+    }
+
+    private Credentials credentials() {
+        return new CredentialsManager()
+                .reconcile(
+                        scene.wanted(),
+                        name -> Optional.ofNullable(secrets.get(name)),
+                        name -> Optional.empty(),
+                        RepositoryNeeds.NONE,
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        false,
+                        Fixtures.NOW);
+    }
+
     private List<ApplyFailure> act(Scene observed) {
+        return act(observed, Fixtures.noCredentials());
+    }
+
+    private List<ApplyFailure> act(Scene observed, Credentials credentials) {
         Kubernetes kubernetes = new Kubernetes();
         PlanExecutor executor = new PlanExecutor(
                 new Applier(kubernetes, kubernetes),
@@ -49,14 +84,16 @@ class PlanExecutorTest {
                 new ClaimCheck(kubernetes, kubernetes),
                 (cluster, steps) -> {},
                 "registry.example");
-        return executor.act(observed.wanted(), observed.observe(), observed.plan(), Fixtures.noCredentials());
+        return executor.act(observed.wanted(), observed.observe(), observed.plan(), credentials);
     }
 
-    /** An API server and a cache that store only the StatefulSet of the pool data. */
+    /** An API server and a cache that store only Secrets and the StatefulSet of the pool data. */
     private final class Kubernetes extends NoKubernetes implements Children {
         @Override
         public <T extends HasMetadata> T apply(T object) {
-            if (object instanceof StatefulSet set && read(set).isPresent()) {
+            if (object instanceof Secret secret) {
+                secrets.put(secret.getMetadata().getName(), secret);
+            } else if (object instanceof StatefulSet set && read(set).isPresent()) {
                 String version = set.getMetadata().getResourceVersion();
                 if (version != null && !version.equals(live.getMetadata().getResourceVersion())) {
                     throw new KubernetesClientException("the object has been modified", 409, null);
@@ -74,8 +111,8 @@ class PlanExecutorTest {
 
         @Override
         public <T extends HasMetadata> Optional<T> get(Class<T> kind, String namespace, String name) {
-            return Optional.of(live)
-                    .filter(set -> kind.isInstance(set) && name.equals("es-data"))
+            return Optional.<HasMetadata>ofNullable(name.equals("es-data") ? live : secrets.get(name))
+                    .filter(kind::isInstance)
                     .map(kind::cast);
         }
 

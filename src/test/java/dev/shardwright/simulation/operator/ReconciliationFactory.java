@@ -2,7 +2,6 @@ package dev.shardwright.simulation.operator;
 
 import dev.shardwright.cluster.Reconciliation;
 import dev.shardwright.cluster.actions.PlanExecutor;
-import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Planner;
 import java.util.Set;
@@ -14,12 +13,11 @@ public interface ReconciliationFactory {
 
     /** A reconcile with these rules turned off. */
     static ReconciliationFactory without(Set<NodeRule> rules) {
-        return (observer, credentialsSource, executor) -> new Reconciliation(
-                observer,
+        return (credentialsSource, executor) -> new Reconciliation(
                 credentialsSource,
                 executor,
                 (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, rules));
     }
 
-    Reconciliation make(Observer observer, Reconciliation.CredentialsSource credentialsSource, PlanExecutor executor);
+    Reconciliation make(Reconciliation.CredentialsSource credentialsSource, PlanExecutor executor);
 }

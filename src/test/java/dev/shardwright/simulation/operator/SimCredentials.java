@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ObjectCache;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -22,6 +23,7 @@ final class SimCredentials {
     static Credentials flawed(Credentials c) {
         return new Credentials(
                 c.secrets(),
+                c.stored(),
                 c.operatorPassword(),
                 c.trustedCertificates(),
                 c.pinnedCertificate(),
@@ -34,7 +36,7 @@ final class SimCredentials {
                 c.warnings());
     }
 
-    static Credentials of(ElasticCluster cluster) {
+    static Credentials of(ElasticCluster cluster, ObjectCache caches) {
         String name = cluster.getMetadata().getName();
         List<Secret> secrets = Stream.of(
                         Names.operatorUser(name),
@@ -50,6 +52,7 @@ final class SimCredentials {
                 .toList();
         return new Credentials(
                 secrets,
+                secret -> caches.get(Secret.class, cluster.getMetadata().getNamespace(), secret),
                 "simulated",
                 List.of(),
                 Optional.empty(),

@@ -73,7 +73,6 @@ public final class SimOperator {
     private final SimApi elasticsearch;
     private final Hosts hosts;
     private final SimResource resource;
-    private final Credentials credentials;
     private final ReconciliationFactory factory;
     private final Consumer<ReconcileResult> listener;
     private Optional<OperatorProcess> process = Optional.empty();
@@ -90,6 +89,8 @@ public final class SimOperator {
                 new SimMonitor(clock, random.split(), trace, elasticsearch, interruptions, SimOperator.this);
         private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
         private final RequeuePolicy pace = new RequeuePolicy();
+        private final Credentials credentials = SimCredentials.of(resource.live(), informers);
+        private final Observer observer;
         private final Reconciliation reconcile;
         private ElasticCluster seen = resource.live();
         private boolean due;
@@ -104,8 +105,8 @@ public final class SimOperator {
                     new ClaimCheck(kubernetes, informers),
                     monitor,
                     ElasticClusterSpec.REGISTRY);
-            Observer observer = new Observer(informers, new SimExternalState(hosts, monitor::facts), expectations);
-            reconcile = factory.make(observer, this::keep, executor);
+            observer = new Observer(informers, new SimExternalState(hosts, monitor::facts), expectations);
+            reconcile = factory.make(this::keep, executor);
             informers.lag(lag);
             monitor.hang(hanging);
         }
@@ -139,7 +140,6 @@ public final class SimOperator {
         this.elasticsearch = elasticsearch;
         this.hosts = hosts;
         this.resource = resource;
-        this.credentials = SimCredentials.of(resource.live());
         this.factory = factory;
         this.listener = listener;
     }
@@ -224,7 +224,7 @@ public final class SimOperator {
 
     private ReconcileResult run(OperatorProcess l) {
         try {
-            return l.reconcile.run(l.seen, clock.instant());
+            return l.reconcile.run(l.seen, l.observer.observe(l.seen), clock.instant());
         } catch (Violation e) {
             throw e;
         } catch (RuntimeException e) {
