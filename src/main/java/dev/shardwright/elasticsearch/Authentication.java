@@ -26,9 +26,11 @@ public sealed interface Authentication
      * @param password secret; a line break at its end, which {@code echo} adds, is ignored
      */
     record Basic(String username, String password) implements Authentication {
+        private static final Pattern LAST_LINE_BREAKS = Pattern.compile("[\r\n]+$");
+
         public Basic {
             username = username.strip();
-            password = password.replaceAll("[\r\n]+$", "");
+            password = LAST_LINE_BREAKS.matcher(password).replaceAll("");
         }
 
         @Override

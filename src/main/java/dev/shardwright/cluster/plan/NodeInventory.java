@@ -11,6 +11,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.elasticsearch.Roles;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ordinals;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -85,13 +86,10 @@ final class NodeInventory {
             all.add(i);
         }
         String prefix = Names.statefulSet(cluster.getMetadata().getName(), pool) + "-";
-        seen.pods().stream()
+        Stream<String> pods = seen.pods().stream()
                 .filter(p -> pool.equals(p.getMetadata().getLabels().get(Labels.POOL)))
-                .map(p -> p.getMetadata().getName())
-                .filter(name -> name.startsWith(prefix))
-                .map(name -> name.substring(prefix.length()))
-                .filter(number -> number.matches("\\d{1,6}"))
-                .forEach(number -> all.add(Integer.parseInt(number)));
+                .map(p -> p.getMetadata().getName());
+        Ordinals.of(prefix, pods).forEach(all::add);
         return List.copyOf(all);
     }
 

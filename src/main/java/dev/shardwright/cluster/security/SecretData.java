@@ -3,7 +3,6 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -31,11 +30,12 @@ public final class SecretData {
 
     /** Creates a Secret from values that are already base64. They can be binary. */
     static Secret ofBytes(HasMetadata owner, String name, Map<String, String> data) {
-        return new SecretBuilder()
-                .withMetadata(Ownership.metadata(owner, name).build())
-                .withType("Opaque")
-                .withData(data)
-                .build();
+        // Without a builder, which would copy the metadata twice in each reconcile.
+        Secret secret = new Secret();
+        secret.setMetadata(Ownership.metadata(owner, name).build());
+        secret.setType("Opaque");
+        secret.setData(data);
+        return secret;
     }
 
     static Optional<String> decode(String base64) {

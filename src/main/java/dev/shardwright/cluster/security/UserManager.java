@@ -13,7 +13,6 @@ import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -72,9 +71,9 @@ final class UserManager {
     /** The Secret with a generated password. An existing password is kept, also if a user has set it. */
     Secret generated(String secret, String user) {
         String password = passwordIn(existing.apply(secret));
-        return new SecretBuilder(SecretData.of(cluster, secret, Map.of("username", user, "password", password)))
-                .withType(BASIC_AUTH)
-                .build();
+        Secret login = SecretData.of(cluster, secret, Map.of("username", user, "password", password));
+        login.setType(BASIC_AUTH);
+        return login;
     }
 
     private String passwordIn(Optional<Secret> stored) {
@@ -123,7 +122,8 @@ final class UserManager {
      */
     Secret fileRealm(Secret elastic, Secret operator, Optional<Secret> probe) throws InvalidCredentialsException {
         Optional<Secret> stored = existing.apply(Names.fileRealm(name));
-        String before = texts(stored).get("users");
+        Map<String, String> files = texts(stored);
+        String before = files.get("users");
         List<User> users = users(elastic, operator, probe);
         Map<String, String> kept = new TreeMap<>();
         kibanas.forEach(kibana -> addKibana(kibana, before, users, kept));
@@ -136,15 +136,14 @@ final class UserManager {
         String key = password(operator);
         String sources = digest(users + (kept.isEmpty() ? "" : kept.toString()) + "\n" + roles, key);
         // The digest includes the files, so that manual changes of them are replaced.
-        boolean current = stored.map(s -> s.getMetadata().getAnnotations())
-                .filter(a -> (sources + "." + digest(texts(stored).toString(), key)).equals(a.get(Labels.SOURCES)))
-                .isPresent();
-        Map<String, String> files = current ? texts(stored) : render(users, kept, roles, before);
-        return new SecretBuilder(SecretData.of(cluster, Names.fileRealm(name), files))
-                .editMetadata()
-                .addToAnnotations(Labels.SOURCES, sources + "." + digest(files.toString(), key))
-                .endMetadata()
-                .build();
+        String digests = sources + "." + digest(files.toString(), key);
+        if (!stored.flatMap(s -> Labels.annotation(s, Labels.SOURCES)).equals(Optional.of(digests))) {
+            files = render(users, kept, roles, before);
+            digests = sources + "." + digest(files.toString(), key);
+        }
+        Secret realm = SecretData.of(cluster, Names.fileRealm(name), files);
+        realm.getMetadata().getAnnotations().put(Labels.SOURCES, digests);
+        return realm;
     }
 
     private List<User> users(Secret elastic, Secret operator, Optional<Secret> probe)
