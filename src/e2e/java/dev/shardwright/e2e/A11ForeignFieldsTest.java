@@ -9,13 +9,20 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.dsl.ServiceResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -107,5 +114,54 @@ class A11ForeignFieldsTest {
                     .as("writes of the operator to Services")
                     .isEmpty();
         }
+    }
+
+    @Test
+    @DisplayName("A11 a user removes the operator's label from all claims, StatefulSets and Secrets: it is restored,"
+            + " and nothing else changes")
+    void labelsRemoved(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        Cluster cluster = namespaces
+                .open("a11-labels")
+                .apply(ClusterManifest.load("single").put("/volumeRetention", "Delete"))
+                .awaitGreen();
+        Map<String, String> pods = cluster.incarnations();
+        Map<String, Object> before = labelled(cluster);
+        assertThat(before).containsKeys("data-single-node-0", "single-node", "single-ca");
+
+        String removal = "{\"metadata\": {\"labels\": {\"" + Labels.MANAGED_BY + "\": null}}}";
+        for (HasMetadata object : objects(cluster)) {
+            cluster.namespace().client().resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), removal);
+        }
+        Waiting.until("the labels", Duration.ofMinutes(1), cluster::progress, () -> labelled(cluster)
+                .keySet()
+                .equals(before.keySet()));
+        cluster.awaitGreen();
+        // Not isEqualTo, which would print the keys.
+        assertThat(labelled(cluster).equals(before)).as("same objects and keys").isTrue();
+        assertThat(cluster.incarnations()).isEqualTo(pods);
+    }
+
+    /** By name: the data of each Secret, and the UID of each other object. */
+    private static Map<String, Object> labelled(Cluster cluster) {
+        return objects(cluster).stream()
+                .collect(Collectors.toMap(
+                        object -> object.getMetadata().getName(),
+                        object -> object instanceof Secret secret
+                                ? secret.getData()
+                                : object.getMetadata().getUid()));
+    }
+
+    private static List<HasMetadata> objects(Cluster cluster) {
+        List<HasMetadata> objects = new ArrayList<>(cluster.claims());
+        objects.addAll(cluster.statefulSets());
+        objects.addAll(cluster.namespace()
+                .client()
+                .secrets()
+                .inNamespace(cluster.namespace().name())
+                .withLabels(Labels.selector(cluster.name()))
+                .list()
+                .getItems());
+        return objects;
     }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.PoolSizes;
 import dev.shardwright.kubernetes.KubernetesApi;
@@ -69,12 +70,14 @@ public final class LabelRepair {
     /** Those of the pools in the spec, and of the nodes in the status: a pool may still have to be removed. */
     private Stream<HasMetadata> statefulSets(ElasticCluster cluster, Observation seen) {
         Set<String> observed = names(seen.statefulSets().stream());
-        return Stream.concat(
-                        cluster.getSpec().nodePools().stream()
-                                .map(pool ->
-                                        Names.statefulSet(cluster.getMetadata().getName(), pool.name())),
-                        cluster.getStatus().plan().stream().map(node -> node.node()
-                                .substring(0, node.node().lastIndexOf('-'))))
+        String prefix = cluster.getMetadata().getName() + "-";
+        Stream<String> inSpec = cluster.getSpec().nodePools().stream()
+                .map(pool -> Names.statefulSet(cluster.getMetadata().getName(), pool.name()));
+        Stream<String> inStatus = cluster.getStatus().plan().stream()
+                .map(NodePlanStatus::node)
+                .filter(node -> node.startsWith(prefix))
+                .map(node -> node.substring(0, node.lastIndexOf('-')));
+        return Stream.concat(inSpec, inStatus)
                 .distinct()
                 .filter(name -> !observed.contains(name))
                 .flatMap(name -> read(new StatefulSet(), cluster, name).stream());
