@@ -7,14 +7,11 @@ SHELL := /bin/bash
 export JAVA_HOME = $(shell dev/jdk)
 # Maven 3 itself still calls what newer JDKs warn of.
 export MAVEN_OPTS ?= -Dsun.misc.unsafe.memory.access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
-MVN := mvn -B -q
+MVN := dev/maven -q
 
 VERSION := $(shell sed -n 's:.*<version>\(.*\)</version>.*:\1:p' pom.xml | head -1)
 IMAGE ?= ghcr.io/shardwright/shardwright:dev
 JAR := target/shardwright-$(VERSION)-runner.jar
-
-# Which Kubernetes: CLUSTER=kind, or a KUBECONFIG of yours, or else the local one of dev/. Not told, make demo chooses by itself.
-CLUSTER ?= $(if $(KUBECONFIG),existing,local)
 
 .PHONY: help
 help: ## Shows this list
@@ -22,51 +19,56 @@ help: ## Shows this list
 
 .PHONY: demo
 demo: ## Starts Kubernetes, the operator and a five-node Elasticsearch, and waits until it is green
-	@CLUSTER=$(if $(filter-out file,$(origin CLUSTER)),$(CLUSTER)) IMAGE=$(IMAGE) JAR=$(JAR) dev/demo
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/demo
 
 .PHONY: test
-test: kube browser ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
-	@mvn -B -ntp test
+test: test-tools kube browser ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
+	@dev/maven test
+
+.PHONY: test-tools
+test-tools:
+	@dev/require-test-tools
 
 .PHONY: lint
-lint: ## Checks the format, and compiles with Error Prone, where any warning is an error
+lint: ## Runs shellcheck, checks the format, and compiles with Error Prone, where any warning is an error
 	@dev/require-jdk
-	@mvn -B -ntp -q -Plint spotless:check test-compile
+	@dev/lint-shell
+	@$(MVN) -Plint spotless:check test-compile
 
 .PHONY: check
 check: ## Formats, compiles what has changed, and runs the unit tests, in under a minute
 	@dev/require-jdk
 	@dev/stale
-	@mvn -B -ntp -q spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**' -DexcludedGroups=simulation
+	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**' -DexcludedGroups=simulation
 
 .PHONY: simulate
 simulate: ## Runs all simulations with many random stories, or one story with its trace: make simulate SEED=7
-	@mvn -B -ntp -q test -DargLine= $(if $(SEED)$(RUNS),-Dtest='SimulationTest#guaranteesHold' -Dsimulation.seed=$(or $(SEED),1) -Dsimulation.runs=$(or $(RUNS),1),-Dgroups=simulation -Dsimulation.all=true)
+	@$(MVN) test -DargLine= $(if $(SEED)$(RUNS),-Dtest='SimulationTest#guaranteesHold' -Dsimulation.seed=$(or $(SEED),1) -Dsimulation.runs=$(or $(RUNS),1),-Dgroups=simulation -Dsimulation.all=true)
 
 .PHONY: fuzz
 fuzz: kube ## Creates random resources of all kinds on a real API server: make fuzz RUNS=20000 SEED=7
-	@mvn -B -ntp -q test -Dtest=FuzzTest -Dfuzz.seed=$(or $(SEED),1) -Dfuzz.runs=$(or $(RUNS),5000)
+	@$(MVN) test -Dtest=FuzzTest -Dfuzz.seed=$(or $(SEED),1) -Dfuzz.runs=$(or $(RUNS),5000)
 
 .PHONY: mutations
 mutations: ## Searches, for each rule, a story that fails without it: make mutations SEED=1 RUNS=500
-	@mvn -B -ntp -q test -DargLine= -Dtest=MutationSearch -Dmutation.runs=$(or $(RUNS),200) -Dsimulation.seed=$(or $(SEED),1); cat target/mutation-seeds.txt
+	@$(MVN) test -DargLine= -Dtest=MutationSearch -Dmutation.runs=$(or $(RUNS),200) -Dsimulation.seed=$(or $(SEED),1); cat target/mutation-seeds.txt
 
 .PHONY: e2e
 e2e: jar ## Runs the most important end-to-end tests on real pods
-	@CLUSTER=$(CLUSTER) IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full
 
 .PHONY: e2e-full
 e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='C0*Test'
-	@CLUSTER=$(CLUSTER) IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
 
 .PHONY: bench
 bench: jar ## Measures time, memory and requests, and updates docs and README: SECTIONS="one mass-50" selects sections
-	@CLUSTER=$(CLUSTER) IMAGE=$(IMAGE) JAR=$(JAR) SECTIONS="$(SECTIONS)" dev/bench
+	@IMAGE=$(IMAGE) JAR=$(JAR) SECTIONS="$(SECTIONS)" dev/bench
 
 .PHONY: jar
 jar: ## Builds the operator as one jar
 	@dev/require-jdk
-	@dev/details "building $(JAR)" mvn -B -Dmaven.test.skip=true package
+	@dev/details "building $(JAR)" dev/maven -Dmaven.test.skip=true package
 
 .PHONY: image
 image: jar ## Builds the operator's image without Docker, into the cache
@@ -74,8 +76,9 @@ image: jar ## Builds the operator's image without Docker, into the cache
 
 .PHONY: kube
 kube: ## Downloads or builds the programs of Kubernetes and Prometheus that tests use
+	@dev/require-linux "The API server of the tests"
 	@dev/require-jdk
-	@dev/cluster build etcd kube-apiserver kubectl promtool helm-v3.19.0 helm-v4.2.0
+	@. dev/versions && dev/cluster build etcd kube-apiserver kubectl promtool helm-$$HELM_3 helm-$$HELM_4
 
 .PHONY: browser
 browser: ## Installs Chromium for the tests of the console, if there is no browser

@@ -3,17 +3,21 @@
 # demo, e2e and bench source this file, and then have KUBECONFIG and kubectl.
 DEV=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=$(dirname "$DEV")
-# shellcheck source=dev/lib/output.sh
-. "$DEV/lib/output.sh"
+for part in common which-cluster elasticsearch-versions; do
+  # shellcheck source=/dev/null
+  . "$DEV/lib/$part.sh"
+done
 
 step() { say "$@"; }
 
+# cluster_up newest|each-major [IMAGE]: also sets ELASTICSEARCH_VERSIONS, see choose_elasticsearch. IMAGE is for the local Kubernetes.
 cluster_up() {
+  local version
   case $CLUSTER in
     local)
-      step "starting the local Kubernetes (dev/cluster up)"
       # Builds the Elasticsearch images with their official names. They are built once and cached.
-      for version in $ELASTICSEARCH; do "$DEV/images/build" "${ELASTICSEARCH_IMAGE:-elasticsearch}" "$version" >/dev/null; done
+      choose_elasticsearch "$1" "${2:-elasticsearch}"
+      step "starting the local Kubernetes (dev/cluster up)"
       "$DEV/cluster" up
       KUBECONFIG=$("$DEV/cluster" kubeconfig)
       SHARDWRIGHT_AUDIT_LOG=$("$DEV/cluster" audit-log)
@@ -23,7 +27,8 @@ cluster_up() {
     kind)
       step "starting kind (dev/kind/cluster up)"
       "$DEV/kind/cluster" up
-      for version in $ELASTICSEARCH; do "$DEV/kind/cluster" elasticsearch "$version"; done
+      if nodes_pull_images; then choose_elasticsearch "$1"; else choose_elasticsearch "$1" elasticsearch; fi
+      for version in $ELASTICSEARCH_VERSIONS; do "$DEV/kind/cluster" elasticsearch "$version"; done
       KUBECONFIG=$("$DEV/kind/cluster" kubeconfig)
       PATH=$PATH:$("$DEV/kind/cluster" bin)
       export KUBECONFIG PATH
@@ -32,10 +37,13 @@ cluster_up() {
       command -v kubectl >/dev/null || die "kubectl is missing"
       step "using the cluster of context $(kubectl config current-context)"
       kubectl version | sed 's/^/  /'
+      choose_elasticsearch "$1"
       ;;
     *) die "CLUSTER=$CLUSTER: use local, kind or existing" ;;
   esac
 }
+
+nodes_pull_images() { [ "$CLUSTER" = existing ] || { [ "$CLUSTER" = kind ] && ! "$DEV/kind/cluster" makes-images; }; }
 
 operator_image() {
   case $CLUSTER in
@@ -53,11 +61,11 @@ operator_image() {
 
 # Builds the images that only some tests need. The first test that needs an image loads it.
 test_images() {
-  local image version
+  local image
   [ "$CLUSTER" = local ] || return 0
   step "building images for tests"
   for image in s3proxy opensearch; do "$DEV/images/build" "$image" >/dev/null; done
-  for version in $KIBANA; do "$DEV/images/build" kibana "$version" >/dev/null; done
+  "$DEV/images/build" kibana "${ELASTICSEARCH_VERSIONS%% *}" >/dev/null
 }
 
 # The argument is the folder to install from. The default is the folder that the README names.

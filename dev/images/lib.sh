@@ -19,7 +19,7 @@ pack() {
 
 # layer NAME FUNCTION ARGS...: the path of a layer of the cache; made by FUNCTION in an empty folder if it is not there.
 layer() {
-  local out=$LAYERS/$1.tar aside
+  local out=$LAYERS/$1.tar aside code=0
   shift
   if [ ! -f "$out" ]; then
     mkdir -p "$LAYERS"
@@ -28,8 +28,10 @@ layer() {
     chmod 0755 "$aside/root"
     # In the background, for within a condition the shell would run on after an error.
     (set -e; cd "$aside/root"; "$@"; pack "$aside/root" "$aside/tar") >&2 &
-    if ! wait $!; then
+    wait $! || code=$?
+    if [ $code != 0 ]; then
       rm -rf "$aside"
+      [ $code != "$REFUSED" ] || exit $code
       die "could not make the layer $(basename "$out")"
     fi
     mv "$aside/tar" "$out"
@@ -60,14 +62,18 @@ pull() {
   install_packages skopeo:skopeo
   mkdir -p "$(dirname "$1")"
   rm -f "$1.new" "$1.key"
-  skopeo copy --retry-times 3 "docker://$2" "docker-archive:$1.new:${3:-$2}" && mv "$1.new" "$1"
+  skopeo copy --retry-times 3 "docker://$2" "docker-archive:$1.new:${3:-$2}" || refused "the image $2" "Check the network and the access to its registry."
+  mv "$1.new" "$1"
 }
 
-# official_elasticsearch VERSION: any image of that version in the cache will do.
+# official_elasticsearch VERSION [--optional]: any image of that version in the cache will do.
 official_elasticsearch() {
   local out=$IMAGES/elasticsearch-$1.tar image=docker.elastic.co/elasticsearch/elasticsearch:$1
-  [ -f "$out" ] || { online && (details "downloading $image" pull "$out" "$image"); } || details "making $image" build_elasticsearch "$1"
-  echo "$out"
+  if [ -f "$out" ] || { online && (details "downloading $image" pull "$out" "$image"); }; then
+    echo "$out"
+  else
+    build_elasticsearch "$@"
+  fi
 }
 
 # skeleton USER UID HOME: folders, links and users of a root filesystem, in the current folder.
@@ -129,11 +135,11 @@ newest_java_files() {
 newest_base() { layer "server-base-$(hash_of "$(newest_jdk)/release" "$HERE/lib.sh" "$HERE/nofile.c")" server_base server / "$(newest_jdk)"; }
 
 # fetch ARTIFACT: a file of Maven Central, into the current folder.
-fetch() { mvn -q -B -ntp dependency:copy -DoutputDirectory=. -Dartifact="$1"; }
+fetch() { logged "downloading $1" "$DEV/maven" -q dependency:copy -DoutputDirectory=. -Dartifact="$1"; }
 
-# fetch_dependencies POM: the jars that a pom lists and those that they need to run, into the current folder.
+# fetch_dependencies POM [OPTION...]: the jars that a pom lists and those that they need to run, into the current folder.
 fetch_dependencies() {
-  mvn -q -B -ntp -f "$1" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$PWD"
+  logged "downloading the dependencies in $1" "$DEV/maven" -q -f "$@" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$PWD"
 }
 
 # copy_packages PACKAGE...: the programs of these Debian packages, into the current folder.

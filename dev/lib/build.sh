@@ -2,13 +2,8 @@
 # comes from conda-forge, etcd and CoreDNS are built from dev/go, and Prometheus (for tests) comes from Debian.
 # shellcheck shell=bash
 
-# go_version MODULE PACKAGE: the version of PACKAGE that the module in dev/go requires.
-go_version() { awk -v package="$2" '$1 == package || $2 == package {for (i = 1; i <= NF; i++) if ($i ~ /^v[0-9]/) {print $i; exit}}' "$DEV/go/$1/go.mod"; }
-
-KUBERNETES=v1.34.3
 ETCD=$(go_version etcd go.etcd.io/etcd/server/v3)
 COREDNS=$(go_version coredns github.com/coredns/coredns)
-PROMETHEUS=v3.5.0
 CACHE_KUBE=$CACHE/kube-$KUBERNETES-$(cat "$DEV"/go/{coredns,etcd}/* | sha256sum | cut -c1-12)
 KUBE_PROGRAMS="etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl coredns"
 
@@ -29,7 +24,6 @@ build() {
       check_go
       details "building $program from source, because dl.k8s.io does not answer" into_cache compile "$program"
     else
-      install_packages "unzip:unzip zstd:zstd"
       details "downloading $program from conda-forge, because dl.k8s.io does not answer" into_cache get_from_conda_forge "$program"
     fi
   done
@@ -75,8 +69,7 @@ get_official() {
 # get_from_debian PACKAGE: extracts the programs of the package. Installing it would start a service.
 get_from_debian() {
   command -v apt-get >/dev/null || die "$1 is missing: set SHARDWRIGHT_SITES to a mirror of github.com and dl.k8s.io"
-  if can_install; then apt-get update -q; fi
-  apt-get download -q "$1"
+  { { ! can_install || apt-get update -q; } && apt-get download -q "$1"; } || refused "the package $1" "$APT_ADVICE"
   dpkg-deb --fsys-tarfile ./*.deb | tar --extract --transform 's|.*/||' --no-same-owner --wildcards './usr/bin/?*'
   rm ./*.deb
 }
@@ -85,39 +78,19 @@ get_from_debian() {
 get_from_conda_forge() {
   case $1 in
     helm-*)
-      conda_programs "kubernetes-${1/-v/-}-"
+      conda_programs "kubernetes-helm=${1#helm-v}"
       mv helm "$1"
       ;;
-    *) conda_programs "kubernetes-[^h]" ;;
+    *) conda_programs kubernetes-{server,node,client}="${KUBERNETES#v}" ;;
   esac
-}
-
-# conda_programs NAME: extracts into the current folder the programs of all packages in dev/lib/checksums whose names
-# start with NAME.
-conda_programs() {
-  local address packages
-  packages=$(awk -v path="/conda-forge/linux-$(uname -m | sed 's/x86_64/64/')/$1" '$2 ~ path {print $2}' "$CHECKSUMS")
-  [ -n "$packages" ] || die "there are no packages for this processor. Set SHARDWRIGHT_SITES to a mirror of dl.k8s.io"
-  for address in $packages; do
-    download "$address"
-    unzip -p "${address##*/}" 'pkg-*' | tar --extract --zstd --transform 's|.*/||' --no-same-owner bin
-    rm "${address##*/}"
-  done
 }
 
 # download ADDRESS: downloads into the current folder, and verifies the checksum from dev/lib/checksums, or from
 # ADDRESS.sha256 if it is not listed there.
 download() {
-  local sum
+  local sum advice="Check the network, or set SHARDWRIGHT_SITES to a mirror."
   sum=$(awk -v address="$1" '$2 == address {print $1}' "$CHECKSUMS")
-  [ -n "$sum" ] || sum=$(curl -sSfL --retry 3 "$SITES/$1.sha256" | cut -d ' ' -f 1)
-  COLUMNS=50 curl -fL --retry 3 --progress-bar -O "$SITES/$1"
+  [ -n "$sum" ] || sum=$(curl -sSfL --retry 3 "$SITES/$1.sha256" | cut -d ' ' -f 1) || refused "$1.sha256" "$advice"
+  COLUMNS=50 curl -fL --retry 3 --progress-bar -O "$SITES/$1" || refused "$1" "$advice"
   echo "$sum  ${1##*/}" | sha256sum --check
-}
-
-compile() {
-  local total done=0 line
-  total=$(go list -C "$DEV/go/$1" -mod=readonly -deps . | wc -l)
-  CGO_ENABLED=0 go build -C "$DEV/go/$1" -v -mod=readonly -trimpath -buildvcs=false -ldflags "-s -w" -o "$PWD/$1" . 2>&1 |
-    while read -r line; do echo "$((100 * ++done / total))% $line"; done
 }

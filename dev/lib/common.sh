@@ -3,6 +3,8 @@
 
 # shellcheck source=dev/lib/output.sh
 . "$DEV/lib/output.sh"
+# shellcheck source=dev/versions
+. "$DEV/versions"
 
 CACHE=${SHARDWRIGHT_CACHE:-$HOME/.cache/shardwright}
 STATE=/var/lib/shardwright-dev     # everything that should survive a crash: keys, etcd, images, volumes, logs
@@ -23,6 +25,13 @@ node_ip() { echo "10.244.0.$((10 + $1))"; }
 
 ADMIN_CONFIG=$STATE/kubeconfig/admin
 AUDIT_LOG=$STATE/log/audit.log
+KIND_CONFIG=$CACHE/kind/kubeconfig
+
+# Ends the script at each failed command, also in subshells, and prints the command. Needs bash 4.4.
+stop_at_errors() {
+  shopt -s inherit_errexit
+  trap '[ $? = $REFUSED ] || echo "${BASH_SOURCE[0]##*/}:$LINENO: failed: $BASH_COMMAND" >&2' ERR
+}
 
 # wait_for SECONDS WHAT COMMAND...: repeats COMMAND until it succeeds.
 wait_for() {

@@ -8,6 +8,15 @@ export SHARDWRIGHT_BEGAN=${SHARDWRIGHT_BEGAN:-$(date +%s)}
 say() { printf '%4ds  %s\n' $(($(date +%s) - SHARDWRIGHT_BEGAN)) "$*" >&2; }
 die() { echo "$(basename "$0"): $*" >&2; exit 1; }
 
+# The exit code after a failed download. The cause has been printed, so callers add nothing.
+REFUSED=69
+
+# refused THING WAY-OUT: ends the script with one line about a failed download.
+refused() {
+  echo "Cannot download $1. $2${SHARDWRIGHT_LOG:+ Details: $SHARDWRIGHT_LOG}" >&2
+  exit $REFUSED
+}
+
 new_log() {
   export SHARDWRIGHT_LOG=${DEV%/*}/target/dev.log
   mkdir -p "${SHARDWRIGHT_LOG%/*}"
@@ -17,10 +26,15 @@ new_log() {
 # details WHAT COMMAND...: runs COMMAND and writes its output to the log. A terminal shows the latest line.
 # If COMMAND fails, the script exits.
 details() {
+  say "$1"
+  logged "$@"
+}
+
+# logged WHAT COMMAND...: the same as details, but does not announce the step.
+logged() {
   local what=$1 code display traps
   shift
   [ -n "${SHARDWRIGHT_LOG:-}" ] || new_log
-  say "$what"
   echo "== $what" >>"$SHARDWRIGHT_LOG"
   if [ -t 2 ]; then
     show_progress &
@@ -40,6 +54,7 @@ details() {
     printf '\r\033[K' >&2
   fi
   [ $code = 0 ] && return
+  if [ $code = $REFUSED ] && grep -a '^Cannot download ' "$SHARDWRIGHT_LOG" | tail -n 1 | grep . >&2; then exit $REFUSED; fi
   # Prints the last lines of the command's output.
   tr '\r' '\n' <"$SHARDWRIGHT_LOG" | awk '/^== / {said = ""} {said = said "       " $0 "\n"} END {printf "%s", said}' | tail -n 15 >&2
   die "failed: $what; see $SHARDWRIGHT_LOG"

@@ -7,6 +7,7 @@ RUN_PACKAGES="containerd:containerd runc:runc /usr/lib/cni/ptp:containernetworki
 BUILD_PACKAGES="gcc:gcc /usr/include/stdio.h:libc6-dev /etc/ssl/certs/ca-certificates.crt:ca-certificates"
 GO_PACKAGES="go:golang-go /etc/ssl/certs/ca-certificates.crt:ca-certificates"
 IMAGE_PACKAGES="curl:curl tini:tini unzip:unzip mvn:maven"
+APT_ADVICE="Check the network and the sources of apt."
 
 # missing_packages LIST: the packages of LIST whose program or file does not exist.
 missing_packages() {
@@ -24,10 +25,18 @@ install_packages() {
   local missing
   missing=$(missing_packages "$1" | sort -u | tr '\n' ' ')
   [ -n "$missing" ] || return 0
-  can_install || die "missing packages: $missing(run this as root on Debian or Ubuntu to install them)"
-  # shellcheck disable=SC2086
-  details "installing $missing" apt_install $missing
+  can_install || die "missing packages: $missing(install them, or run this as root on Debian or Ubuntu)"
+  details "installing $missing" apt_require "${missing% }"
 }
+
+# apt_require "PACKAGE..."
+apt_require() {
+  # shellcheck disable=SC2086
+  apt_install $1 || refused "the packages $1" "$APT_ADVICE"
+}
+
+# The programs that the tests of the console look for in PATH.
+has_browser() { command -v "${CHROMIUM:-chromium-headless-shell}" chromium chromium-browser google-chrome chrome >/dev/null; }
 
 can_install() { [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; }
 
@@ -46,5 +55,5 @@ apt_install() {
 check_go() {
   local have
   have=$(go env GOVERSION 2>/dev/null) || die "Go does not run"
-  [ "$(printf '%s\n' go1.21 "$have" | sort -V | head -n 1)" = go1.21 ] || die "Go 1.24 or newer is needed, this is $have"
+  [ "$(printf '%s\n' go1.21 "$have" | sort -V | head -n 1)" = go1.21 ] || die "Go 1.21 or newer is needed, this is $have"
 }

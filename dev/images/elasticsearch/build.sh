@@ -2,7 +2,7 @@
 # Laid out like the official image and named like it, so that manifests need no change.
 # shellcheck shell=bash
 
-ELASTICSEARCH_VERSIONS="9.5.3 8.19.21 7.17.29"
+ELASTICSEARCH_ZIP=org.elasticsearch.distribution.integ-test-zip:elasticsearch
 
 # A plugin for tests that keeps repositories in S3, as this distribution has none.
 S3_PLUGIN=$(dirname "$DEV")/src/e2e/s3-plugin
@@ -10,6 +10,19 @@ S3_PLUGIN=$(dirname "$DEV")/src/e2e/s3-plugin
 # elasticsearch_java VERSION: the feature version of the Java that runs it.
 elasticsearch_java() { if [ "${1%%.*}" -lt 9 ]; then echo 17; else echo 25; fi; }
 
+# elasticsearch_is_served VERSION: whether Maven can download the server. Any other failure ends the script.
+elasticsearch_is_served() {
+  local folder errors code=0
+  folder=$(mktemp -d)
+  errors=$(cd "$folder" && fetch "$ELASTICSEARCH_ZIP:$1:zip" 2>&1) || code=$?
+  rm -rf "$folder"
+  [ $code != 0 ] || return 0
+  [[ $code != "$REFUSED" || $errors != *"$ELASTICSEARCH_ZIP"* ]] || return 1
+  echo "$errors" >&2
+  exit $code
+}
+
+# build_elasticsearch VERSION [--optional]
 build_elasticsearch() {
   local version=$1 out=$IMAGES/elasticsearch-$1.tar key sources config layers files java plugin=
   java=$(elasticsearch_java "$version")
@@ -21,6 +34,8 @@ build_elasticsearch() {
   fi
   key=$(hash_of "$sources" "$plugin")
   if ! is_current "$out" "$key"; then
+    install_packages mvn:maven
+    [ "${2:-}" != --optional ] || elasticsearch_is_served "$version" || return 0
     install_packages "$BUILD_PACKAGES $IMAGE_PACKAGES"
     jdk 17 >/dev/null || install_packages "/usr/lib/jvm/java-17/jmods:openjdk-17-jdk-headless"
     say "building elasticsearch $version"
@@ -63,7 +78,7 @@ elasticsearch_jdk() {
 elasticsearch_server() {
   local home=usr/share/elasticsearch version=$1 layout
   mkdir -p usr/share download
-  (cd download && fetch "org.elasticsearch.distribution.integ-test-zip:elasticsearch:$version:zip")
+  (cd download && fetch "$ELASTICSEARCH_ZIP:$version:zip")
   unzip -q "download/elasticsearch-$version.zip"
   rm -rf download
   mv "elasticsearch-$version" $home

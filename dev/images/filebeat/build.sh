@@ -1,9 +1,6 @@
 # Filebeat built from its Go module (dev/go/filebeat), with the name and the directories of the official image.
 # shellcheck shell=bash
 
-# That of Elasticsearch, as in the samples. The program says 9.5.0: its module has no later version.
-FILEBEAT_VERSION=9.5.3
-
 build_filebeat() {
   local out=$IMAGES/on-demand/filebeat-$FILEBEAT_VERSION.tar key base server config
   key=$(hash_of "$HERE"/filebeat/* "$DEV"/go/filebeat/* "$HERE/lib.sh" "$HERE/archive.py")
@@ -26,7 +23,7 @@ filebeat_program() {
   mkdir -p $home/{data,logs} usr/local/bin etc
   # Filebeat does not start without it.
   cp -L /etc/os-release etc/
-  (cd $home && compile filebeat)
+  (cd $home && logged "building filebeat" compile filebeat)
   install -m 0755 "$HERE/filebeat/docker-entrypoint.sh" usr/local/bin/docker-entrypoint
   chown -R 0:0 .
   chmod -R u=rwX,go=rX .

@@ -2,7 +2,6 @@
 # jar, not as the archive that can be installed: what the archive holds besides is in repository-s3/.
 # shellcheck shell=bash
 
-OPENSEARCH_VERSION=3.6.0
 OPENSEARCH_IMAGE=shardwright.dev/test/opensearch:$OPENSEARCH_VERSION
 
 build_opensearch() {
@@ -20,10 +19,11 @@ opensearch_server() {
   rm -rf download
   mv "opensearch-$OPENSEARCH_VERSION" $home
   mkdir -p $plugin $home/data $home/logs
-  (cd $plugin && fetch_dependencies "$HERE/opensearch/repository-s3/pom.xml")
+  (cd $plugin && fetch_dependencies "$HERE/opensearch/repository-s3/pom.xml" -Dopensearch.version="$OPENSEARCH_VERSION")
   # What the server has itself may not be in a plugin too.
   for jar in "$home"/lib/*.jar; do rm -f "$plugin/$(basename "$jar")"; done
   cp "$HERE"/opensearch/repository-s3/plugin-* $plugin/
+  sed -i "s/@VERSION@/$OPENSEARCH_VERSION/" $plugin/plugin-descriptor.properties
   cp "$HERE/opensearch/opensearch.yml" "$HERE/opensearch/log4j2.properties" $home/config/
   # The log of the garbage collector goes nowhere.
   sed -i '/gc\.log/d' $home/config/jvm.options

@@ -2,7 +2,6 @@
 # the file /etc/s3proxy/s3proxy.properties; objects belong on a volume.
 # shellcheck shell=bash
 
-S3PROXY_VERSION=4.1.0
 S3PROXY_IMAGE=shardwright.dev/test/s3proxy:$S3PROXY_VERSION
 
 build_s3proxy() {

@@ -1,10 +1,11 @@
 # Three master nodes and two data nodes that request more CPU than any Kubernetes node has.
+# The benchmark replaces the version.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:
   name: unschedulable
 spec:
-  version: 9.5.3
+  version: 9.0.0
   nodePools:
     - name: master
       replicas: 3

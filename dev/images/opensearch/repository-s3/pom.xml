@@ -10,7 +10,7 @@
     <dependency>
       <groupId>org.opensearch.plugin</groupId>
       <artifactId>repository-s3</artifactId>
-      <version>3.6.0</version>
+      <version>${opensearch.version}</version>
     </dependency>
   </dependencies>
 </project>

@@ -4,7 +4,7 @@ kind: ElasticCluster
 metadata:
   name: five
 spec:
-  version: 9.5.3
+  version: ${VERSION}
   nodePools:
   - name: master
     replicas: 3

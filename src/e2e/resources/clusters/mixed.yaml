@@ -4,7 +4,7 @@ kind: ElasticCluster
 metadata:
   name: mixed
 spec:
-  version: 9.5.3
+  version: ${VERSION}
   nodePools:
   - name: node
     replicas: 3

@@ -4,7 +4,7 @@ kind: ElasticCluster
 metadata:
   name: single
 spec:
-  version: 9.5.3
+  version: ${VERSION}
   nodePools:
   - name: node
     replicas: 1

@@ -8,7 +8,7 @@ spec:
   terminationGracePeriodSeconds: 0
   containers:
   - name: source
-    image: docker.elastic.co/elasticsearch/elasticsearch:9.5.3
+    image: ${IMAGE}
     command: [bash, /scripts/${SCRIPT}]
     env:
     - {name: SOURCE, value: ${NAME}}

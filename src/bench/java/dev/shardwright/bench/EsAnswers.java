@@ -1,5 +1,7 @@
 package dev.shardwright.bench;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.stream.Collectors;
  * cluster.
  */
 class EsAnswers {
-    static final String VERSION = "9.5.3";
+    static final String VERSION = AVAILABLE.newest();
 
     private final String cluster;
 

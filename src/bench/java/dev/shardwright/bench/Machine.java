@@ -1,5 +1,7 @@
 package dev.shardwright.bench;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
@@ -16,7 +18,7 @@ final class Machine {
     /** Describes the machine in one line, without its host name. */
     static String inWords() {
         try (KubernetesClient client = new KubernetesClientBuilder().build()) {
-            return "%d cores (%s), %.0f GB, JDK %s, Kubernetes %s"
+            return "%d cores (%s), %.0f GB, JDK %s, Kubernetes %s, Elasticsearch %s"
                     .formatted(
                             Runtime.getRuntime().availableProcessors(),
                             value("/proc/cpuinfo", "model name").replaceAll("\\s+", " "),
@@ -26,7 +28,8 @@ final class Machine {
                             Runtime.version().feature() + "."
                                     + Runtime.version().interim() + "."
                                     + Runtime.version().update(),
-                            client.getKubernetesVersion().getGitVersion().replaceFirst("^v", ""));
+                            client.getKubernetesVersion().getGitVersion().replaceFirst("^v", ""),
+                            AVAILABLE.newest());
         }
     }
 

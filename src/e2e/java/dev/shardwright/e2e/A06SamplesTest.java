@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Samples;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every sample works unchanged. The quickstart and the folders for kubectl apply -k have their own tests. */
+/** Every sample works with the newest available version. The quickstart and the folders for kubectl apply -k have their own tests. */
 @EndToEnd
 @DisplayName("A6 samples")
 class A06SamplesTest {
@@ -29,7 +30,7 @@ class A06SamplesTest {
 
     @Test
     @DisplayName("A6 sample with its own users reaches Ready")
-    void ownUsers(TestNamespaces namespaces) throws IOException {
+    void ownUsers(TestNamespaces namespaces) {
         reachesReady("custom-users.yaml", namespaces);
     }
 
@@ -39,9 +40,9 @@ class A06SamplesTest {
     @ParameterizedTest(name = "A6 sample {0} reaches Ready")
     @MethodSource("files")
     @DisplayName("A6 samples:")
-    void reachesReady(String file, TestNamespaces namespaces) throws IOException {
+    void reachesReady(String file, TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("a6");
-        List<HasMetadata> items = namespace.apply(Files.readString(SAMPLES.resolve(file)));
+        List<HasMetadata> items = namespace.apply(Samples.read(file));
 
         List<Cluster> clusters = items.stream()
                 .filter(i -> "ElasticCluster".equals(i.getKind()))

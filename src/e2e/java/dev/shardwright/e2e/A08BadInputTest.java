@@ -1,5 +1,6 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +12,6 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.ObjectVersions;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
-import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -37,24 +37,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A8 bad input")
 class A08BadInputTest {
     private static final ClusterManifest GOOD = ClusterManifest.load("single");
-    private static final ClusterManifest OLD = GOOD.named("old").put("/version", "7.17.29");
-    private static final String MISSING_VERSION = "9.5.99";
+    private static final String MISSING_VERSION = AVAILABLE.withoutImage();
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final Duration LATER = Duration.ofMinutes(4);
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(15);
     private static final int MAX_REQUESTS = 5;
 
     private static Cluster cluster;
-    private static Cluster old;
 
     @BeforeAll
     static void runningClusters(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        TestNamespace namespace = namespaces.open("a8");
-        cluster = namespace.apply(GOOD);
-        old = namespace.apply(OLD);
-        cluster.awaitGreen();
-        old.awaitGreen();
+        cluster = namespaces.open("a8").apply(GOOD).awaitGreen();
     }
 
     @ParameterizedTest(name = "A8 {0}")
@@ -80,7 +74,13 @@ class A08BadInputTest {
     @DisplayName("A8 unsupported upgrade from 7.17 to 9: explained, nothing changes, no hot loop, and the corrected"
             + " spec is accepted")
     void jump(AuditLog audit) {
-        assertUnchangedUntilFixed(old, OLD, OLD.put("/version", "9.0.0"), List.of("7.17.29", "9.0.0", "8.19"), audit);
+        String version = AVAILABLE.major(7);
+        ClusterManifest manifest = GOOD.named("old").put("/version", version);
+        Cluster old = cluster.namespace().apply(manifest).awaitGreen();
+
+        assertUnchangedUntilFixed(
+                old, manifest, manifest.put("/version", "9.0.0"), List.of(version, "9.0.0", "8.19"), audit);
+        old.delete();
     }
 
     @Test

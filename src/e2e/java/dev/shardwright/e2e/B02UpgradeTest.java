@@ -3,6 +3,7 @@ package dev.shardwright.e2e;
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ChangeMonitor;
@@ -34,16 +35,16 @@ class B02UpgradeTest {
     }
 
     @Test
-    @DisplayName("B2 8.19.21 -> 9.5.3: masters last, never red, write gap at most 40 s, 0 documents lost")
+    @DisplayName("B2 8.19 -> 9: masters last, never red, write gap at most 40 s, 0 documents lost")
     void toTheNewest(TestNamespaces namespaces, Figures figures) {
-        upgrade("8.19.21", "9.5.3", namespaces, figures);
+        upgrade(AVAILABLE.major(8), AVAILABLE.major(9), namespaces, figures);
     }
 
     @Test
     @Tag("full")
-    @DisplayName("B2 7.17.29 -> 8.19.21: masters last, never red, write gap at most 40 s, 0 documents lost")
+    @DisplayName("B2 7.17 -> 8.19: masters last, never red, write gap at most 40 s, 0 documents lost")
     void fromTheOldest(TestNamespaces namespaces, Figures figures) {
-        upgrade("7.17.29", "8.19.21", namespaces, figures);
+        upgrade(AVAILABLE.major(7), AVAILABLE.major(8), namespaces, figures);
     }
 
     private static void upgrade(String old, String wanted, TestNamespaces namespaces, Figures figures) {

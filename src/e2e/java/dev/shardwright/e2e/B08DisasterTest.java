@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.replicas;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ChangeMonitor;
@@ -83,8 +84,8 @@ class B08DisasterTest {
     @DisplayName("B8 operator SIGKILLed every 20 s while a cluster is upgraded, a pool is renamed and masters are"
             + " removed")
     void operatorKilledWhileAllIsChanged(TestNamespaces namespaces, Operator operator, Figures figures) {
-        Cluster cluster =
-                namespaces.open("b8-all").apply(FIVE.put("/version", "8.19.21")).awaitGreen();
+        ClusterManifest old = FIVE.put("/version", AVAILABLE.previousMajor());
+        Cluster cluster = namespaces.open("b8-all").apply(old).awaitGreen();
         Leftovers before = Leftovers.of(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {

@@ -1,6 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("B11 upgrade blocked by a red index")
 class B11BlockedUpgradeTest {
     private static final ClusterManifest NEW = ClusterManifest.load("mixed");
-    private static final String NEW_VERSION = "9.5.3";
+    private static final String NEW_VERSION = AVAILABLE.newest();
     private static final String RULE = "ClusterNotHealthy";
     private static final String INDEX = "homeless";
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -36,9 +37,9 @@ class B11BlockedUpgradeTest {
     @DisplayName("B11 upgrade blocked by a red index: the plan names the rule and the index; with the override, the"
             + " upgrade continues")
     void blockedThenOverridden(TestNamespaces namespaces, Operator operator, Figures figures) {
+        ClusterManifest old = NEW.put("/version", AVAILABLE.previousMajor());
         operator.awaitReady();
-        Cluster cluster =
-                namespaces.open("b11").apply(NEW.put("/version", "8.19.21")).awaitGreen();
+        Cluster cluster = namespaces.open("b11").apply(old).awaitGreen();
         Map<String, String> before = cluster.incarnations();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {

@@ -1,5 +1,7 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import dev.shardwright.e2e.harness.ClusterManifest;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -66,8 +68,8 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
     /** Mistakes that the API server may accept. In that case, the condition Stalled must report them. */
     static List<BadInput> explained() {
         return List.of(
-                of("downgrade", m -> m.put("/version", "8.19.21"), "version", "9.5.3", "8.19.21"),
-                of("downgrade to 7.17", m -> m.put("/version", "7.17.29"), "version", "9.5.3", "7.17.29"),
+                of("downgrade", m -> m.put("/version", "8.1.0"), "version", AVAILABLE.newest(), "8.1.0"),
+                of("downgrade to 7.17", m -> m.put("/version", "7.17.0"), "version", AVAILABLE.newest(), "7.17.0"),
                 of("operator-owned key in config", m -> m.put("/config", "cluster.name: mine"), "cluster.name"),
                 of(
                         "operator-owned key, nested",

@@ -1,5 +1,6 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -103,10 +104,10 @@ class C03MigrationTest {
         TestNamespace namespace = namespaces.open("c3");
         SharedFolder folder = SharedFolder.in(namespace);
         ClusterManifest old = folder.mountedBy(ClusterManifest.load("single").named("old"));
-        old.spec().put("version", "7.17.29");
+        old.spec().put("version", AVAILABLE.major(7));
         Cluster before = namespace.apply(old);
         ClusterManifest next = folder.mountedBy(ClusterManifest.load("single").named("new"));
-        next.spec().put("version", "8.19.21"); // 9 opens indices of 7.17 only for reading
+        next.spec().put("version", AVAILABLE.major(8)); // 9 opens indices of 7.17 only for reading
         Cluster after = namespace.apply(next);
         Elastic from = before.awaitGreen().elastic();
         Elastic to = after.awaitGreen().elastic();

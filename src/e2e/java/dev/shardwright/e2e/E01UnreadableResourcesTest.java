@@ -1,5 +1,6 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -41,9 +42,9 @@ class E01UnreadableResourcesTest {
                 "Restore",
                 "{\"snapshotRef\":{\"name\":\"x\"},\"indexSettings\":{\"refresh_interval\":null}}");
         create(namespace, "elasticclusters", "ElasticCluster", """
-                {"version":"9.5.3","nodePools":[{"name":"n","replicas":1,"roles":["master","data"],
+                {"version":"%s","nodePools":[{"name":"n","replicas":1,"roles":["master","data"],
                 "storage":{"size":"1Gi"}}],"config":%s1%s}""".formatted(
-                        "{\"a\":".repeat(LEVELS), "}".repeat(LEVELS)));
+                        AVAILABLE.newest(), "{\"a\":".repeat(LEVELS), "}".repeat(LEVELS)));
 
         isReconciled(namespace, "after");
         assertThat(restarts(operator)).isEqualTo(restarts);

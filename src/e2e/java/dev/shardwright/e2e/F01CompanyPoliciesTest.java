@@ -2,6 +2,7 @@ package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.Changes.applyAndWait;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.certificates.CertificateInfo;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class F01CompanyPoliciesTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
     private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
-    private static final String IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:9.5.3";
+    private static final String IMAGE = AVAILABLE.image();
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     @BeforeEach

@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ChangeMonitor;
@@ -18,6 +19,7 @@ import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,23 +30,31 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class F04UpgradeCheckTest {
     private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
-    private static final String OLDEST = "7.17.29";
-    private static final String BETWEEN = "8.19.21";
-    private static final String NEWEST = "9.5.3";
     private static final String ANCIENT = "ancient";
     private static final int DOCUMENTS = 100;
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(20);
 
+    private String oldest;
+    private String between;
+    private String newest;
+
+    @BeforeEach
+    void needsThreeMajorVersions() {
+        oldest = AVAILABLE.major(7);
+        between = AVAILABLE.major(8);
+        newest = AVAILABLE.major(9);
+    }
+
     @Test
-    @DisplayName("F4 7.17 -> 8.19 -> 9.5: an old index blocks the upgrade before any node restarts, the message"
+    @DisplayName("F4 7.17 -> 8.19 -> 9: an old index blocks the upgrade before any node restarts, the message"
             + " explains the fix, 0 documents lost")
     void fromTheOldestToTheNewest(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
-        Cluster cluster = namespaces.open("f4").apply(at(OLDEST)).awaitGreen();
+        Cluster cluster = namespaces.open("f4").apply(at(oldest)).awaitGreen();
         cluster.elastic().index(ANCIENT, DOCUMENTS);
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("early"))) {
-            applyAndWait(cluster, at(BETWEEN), EVERY_NODE);
+            applyAndWait(cluster, at(between), EVERY_NODE);
             monitor.finishAndVerify(figures, "upgrade-7-to-8").neverRed().neverDown(1, podNames(cluster));
         }
 
@@ -53,11 +63,11 @@ class F04UpgradeCheckTest {
         withoutCheckFirstNodeFailsAndRevertWorks(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("late"))) {
-            cluster.namespace().apply(at(NEWEST));
+            cluster.namespace().apply(at(newest));
             cluster.elastic().send("PUT", "/" + ANCIENT + "/_block/write", null);
             cluster.elastic().send("PUT", "/early/_block/write", null);
             Waiting.until("upgraded", EVERY_NODE, cluster::progress, () -> cluster.status()
-                    .filter(status -> NEWEST.equals(status.version()))
+                    .filter(status -> newest.equals(status.version()))
                     .isPresent());
             cluster.awaitSettled(A_FEW_NODES);
             monitor.finishAndVerify(figures, "upgrade-8-to-9").neverRed().neverDown(1, podNames(cluster));
@@ -69,30 +79,30 @@ class F04UpgradeCheckTest {
         return MIXED.put("/version", '"' + version + '"');
     }
 
-    private static void requestedCheckNamesBlockingIndices(Cluster cluster) {
+    private void requestedCheckNamesBlockingIndices(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
-        cluster.namespace().apply(at(BETWEEN).put("/update", "{check: " + NEWEST + "}"));
+        cluster.namespace().apply(at(between).put("/update", "{check: " + newest + "}"));
         Condition found = cluster.await("Upgradeable", "False", SOON);
-        assertThat(found.getMessage()).contains(NEWEST, ANCIENT, "early", "PUT /<index>/_block/write");
+        assertThat(found.getMessage()).contains(newest, ANCIENT, "early", "PUT /<index>/_block/write");
         assertThat(cluster.is("Stalled")).isFalse();
         assertThat(cluster.incarnations()).isEqualTo(before);
     }
 
-    private static void upgradeIsBlocked(Cluster cluster) {
+    private void upgradeIsBlocked(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
-        cluster.namespace().apply(at(NEWEST));
+        cluster.namespace().apply(at(newest));
         Condition stalled = cluster.await("Stalled", "True", SOON);
         assertThat(stalled.getReason()).isEqualTo("UpgradeBlocked");
-        assertThat(stalled.getMessage()).contains(NEWEST, ANCIENT, "PUT /<index>/_block/write");
+        assertThat(stalled.getMessage()).contains(newest, ANCIENT, "PUT /<index>/_block/write");
         Waiting.during("no pod restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()
                 .equals(before));
         assertThat(cluster.statefulSets())
                 .allMatch(set -> set.getSpec().getTemplate().getSpec().getContainers().stream()
-                        .noneMatch(container -> container.getImage().endsWith(NEWEST)));
+                        .noneMatch(container -> container.getImage().endsWith(newest)));
     }
 
-    private static void withoutCheckFirstNodeFailsAndRevertWorks(Cluster cluster) {
-        cluster.namespace().apply(at(NEWEST).put("/update", "{ignoreRules: [UpgradeBlocked]}"));
+    private void withoutCheckFirstNodeFailsAndRevertWorks(Cluster cluster) {
+        cluster.namespace().apply(at(newest).put("/update", "{ignoreRules: [UpgradeBlocked]}"));
         Waiting.until("the node's own error", A_FEW_NODES, cluster::progress, () -> cluster.condition("Stalled")
                 .filter(c -> c.getReason().equals("NodesFailing"))
                 .filter(c -> c.getMessage().contains("must be marked as read-only"))
@@ -102,6 +112,6 @@ class F04UpgradeCheckTest {
                 STABLE_PERIOD,
                 cluster::progress,
                 () -> cluster.is("Stalled"));
-        applyAndWait(cluster, at(BETWEEN), A_FEW_NODES);
+        applyAndWait(cluster, at(between), A_FEW_NODES);
     }
 }

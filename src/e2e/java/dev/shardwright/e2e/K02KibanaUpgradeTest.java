@@ -1,6 +1,7 @@
 package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.Changes.EVERY_NODE;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -21,25 +22,24 @@ import org.junit.jupiter.api.Test;
 @DisplayName("K2 upgrade of a cluster with Kibana")
 @Tag("full")
 class K02KibanaUpgradeTest {
-    private static final String OLD = "8.19.21";
-    private static final String NEW = "9.5.3";
-
     @Test
-    @DisplayName("K2 8.19 -> 9.5 by one edit of the cluster: Elasticsearch first, and saved objects are readable")
+    @DisplayName("K2 a major upgrade by one edit of the cluster: Elasticsearch first, and saved objects are readable")
     void followsCluster(TestNamespaces namespaces, Operator operator) {
+        String previous = AVAILABLE.previousMajor();
+        String newest = AVAILABLE.newest();
         operator.awaitReady();
-        KibanaResource.provideImages(OLD, NEW);
-        ClusterManifest manifest = ClusterManifest.load("single").put("/version", '"' + OLD + '"');
+        KibanaResource.provideImages(previous, newest);
+        ClusterManifest manifest = ClusterManifest.load("single").put("/version", '"' + previous + '"');
         Cluster cluster = namespaces.open("k2").apply(manifest).awaitGreen();
         KibanaResource kibana =
                 new KibanaResource(cluster, "logs").apply("replicas: 2").awaitReady();
-        assertThat(kibana.version()).contains(OLD);
+        assertThat(kibana.version()).contains(previous);
         String connector = kibana.createConnector();
 
-        cluster.namespace().apply(manifest.put("/version", '"' + NEW + '"'));
+        cluster.namespace().apply(manifest.put("/version", '"' + newest + '"'));
         cluster.awaitSettled(EVERY_NODE);
-        Waiting.until("Kibana " + NEW, KibanaResource.START, kibana::state, () -> kibana.version()
-                .filter(NEW::equals)
+        Waiting.until("Kibana " + newest, KibanaResource.START, kibana::state, () -> kibana.version()
+                .filter(newest::equals)
                 .isPresent());
         kibana.awaitReady();
 

@@ -3,6 +3,7 @@ package dev.shardwright.e2e;
 import static dev.shardwright.e2e.Changes.configured;
 import static dev.shardwright.e2e.Changes.renamed;
 import static dev.shardwright.e2e.Changes.replicas;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<String, String>> inProgress) {
     static final ClusterManifest START = replicas(ClusterManifest.load("five"), "data", 3);
 
-    private static final String MISSING_VERSION = "9.5.99";
+    private static final String MISSING_VERSION = AVAILABLE.withoutImage();
 
     /** The operation that leaves the most behind if it is abandoned: an allocation filter and moved shards. */
     static Stream<Operation> everyday() {

@@ -1,5 +1,6 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -43,7 +44,7 @@ class P01PlanTest {
 
         TestNamespace namespace = namespaces.open("p1");
         // The tests have three hosts.
-        namespace.apply(manifest.replace("spread: Required", "spread: Preferred"));
+        namespace.apply(AVAILABLE.withNewest(manifest).replace("spread: Required", "spread: Preferred"));
         Cluster cluster = namespace.cluster("planned").awaitGreen();
 
         assertThat(cluster.pods("data")).hasSize(5);

@@ -28,7 +28,7 @@ class P02LifecycleTest {
     private static final int DOCUMENTS = 500;
 
     @Test
-    @DisplayName("P2 index lifecycle on 9.5: merged and read-only, closed, deleted")
+    @DisplayName("P2 index lifecycle on a managed cluster: merged and read-only, closed, deleted")
     void managed(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("p2");

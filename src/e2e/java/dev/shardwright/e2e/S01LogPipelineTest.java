@@ -1,5 +1,6 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Console;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("S1 log stack")
 @Tag("full")
 class S01LogPipelineTest {
-    private static final String FIRST_VERSION = "8.19.21";
     private static final Duration BETWEEN_KILLS = Duration.ofSeconds(20);
     /** After the last fault, programs wait up to a few minutes before they try again. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(10);
@@ -47,11 +47,13 @@ class S01LogPipelineTest {
     @Test
     @DisplayName("S1 log stack: every accepted line is stored exactly once, whichever component fails")
     void everyLineOnce(TestNamespaces namespaces, Hosts hosts, Operator operator, Figures figures) {
+        // Filebeat does not support 7.17, so there is no other upgrade to test.
+        String firstVersion = AVAILABLE.major(8);
+        String version = AVAILABLE.major(9);
         Console.print("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
         operator.awaitReady();
         LogStack stack = LogStack.in(namespaces, hosts);
-        String version = stack.version();
-        stack.change("elasticsearch.yaml", "version: " + version, "version: " + FIRST_VERSION)
+        stack.change("elasticsearch.yaml", "version: " + version, "version: " + firstVersion)
                 // Filebeat is newer than this version.
                 .change(
                         "config/indexer.yml",

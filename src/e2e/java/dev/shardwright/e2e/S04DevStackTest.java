@@ -1,5 +1,6 @@
 package dev.shardwright.e2e;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -10,6 +11,7 @@ import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
+import dev.shardwright.e2e.harness.Samples;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -17,6 +19,7 @@ import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 @DisplayName("S4 development stack")
 class S04DevStackTest {
+    private static final Path SAMPLE = Path.of("target", "e2e", "dev-stack");
     private static final int KEYS = 100;
     private static final Map<String, String> REDIS = Map.of("app", "dev-redis");
     private static final Duration START = Duration.ofMinutes(4);
@@ -42,7 +46,8 @@ class S04DevStackTest {
     @BeforeAll
     static void startedByOneCommand(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        KibanaResource.provideImages("9.5.3");
+        KibanaResource.provideImages(AVAILABLE.newest());
+        Samples.copy("dev-stack", SAMPLE);
         LocalKubernetes.provide("redis");
         namespace = namespaces.open("s4");
         cluster = namespace.cluster("dev");
@@ -167,8 +172,7 @@ class S04DevStackTest {
 
     /** What kubectl prints for the sample. A warning of the API server is an error. */
     private static List<String> kubectl(String command) {
-        return Command.run(
-                        "kubectl", command, "--warnings-as-errors", "-k", "samples/dev-stack", "-n", namespace.name())
+        return Command.run("kubectl", command, "--warnings-as-errors", "-k", SAMPLE.toString(), "-n", namespace.name())
                 .lines()
                 .toList();
     }

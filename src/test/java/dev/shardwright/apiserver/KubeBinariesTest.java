@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import java.io.ByteArrayOutputStream;
+import dev.shardwright.scripts.ScriptRunner;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,40 +16,38 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how the scripts in {@code dev/} get the programs. A local server replaces the download sites, and a script
- * replaces Go.
+ * Tests how the scripts in {@code dev/} get the programs. A local server replaces the download sites, and scripts
+ * replace Go and micromamba.
  */
 class KubeBinariesTest {
     private HttpServer sites;
-    private String address;
     private byte[] program;
     private byte[] archive;
     private boolean damaged;
-    /** If set, the server has only this package and returns 404 for all other downloads. */
-    private byte[] condaPackage;
+    private boolean unavailable;
+    private ScriptRunner scripts;
 
     @TempDir
     private Path work;
 
     @BeforeEach
     void startSites() throws Exception {
-        program = Files.readAllBytes(script("etcd-release/etcd", "echo official"));
-        run(Map.of(), "tar", "-czf", work.resolve("archive").toString(), "-C", work.toString(), "etcd-release");
+        scripts = new ScriptRunner(work);
+        program = Files.readAllBytes(scripts.script("etcd-release/etcd", "echo official"));
+        scripts.run("tar", "-czf", work.resolve("archive").toString(), "-C", work.toString(), "etcd-release");
         archive = Files.readAllBytes(work.resolve("archive"));
         sites = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         sites.createContext("/", this::answer);
         sites.start();
-        address = "http://127.0.0.1:" + sites.getAddress().getPort();
+        scripts.set(
+                "SHARDWRIGHT_SITES", "http://127.0.0.1:" + sites.getAddress().getPort());
     }
 
     @AfterEach
@@ -59,49 +57,36 @@ class KubeBinariesTest {
 
     @Test
     void downloadsOfficialProgramsIfTheirSiteIsAvailable() throws Exception {
-        assertThat(build(Map.of("SHARDWRIGHT_SITES", address, "SHARDWRIGHT_CHECKSUMS", "/dev/null")))
-                .isZero();
+        scripts.set("SHARDWRIGHT_CHECKSUMS", "/dev/null");
+        assertThat(build()).isZero();
         assertThat(programOutputs()).containsOnly("official");
     }
 
     /** conda-forge's packages hold several programs each; etcd is not among them. */
     @Test
     void usesCondaForgeAndBuildsEtcdIfTheOfficialSitesAreUnavailable() throws Exception {
-        Path go = script("path/go", """
+        unavailable = true;
+        scripts.program("go", """
                 case $1 in
                   env) echo go1.26.0 ;;
                   list) echo one-package ;;
                   build) while [ "$1" != -o ]; do shift; done; printf '#!/bin/sh\\necho built\\n' >"$2"; chmod +x "$2" ;;
                 esac
                 """);
-        script("packaged/bin/kube-apiserver", "echo packaged");
-        script("packaged/bin/kubectl", "echo packaged");
-        run(Map.of(), "tar", "--zstd", "-cf", work + "/pkg-kubernetes.tar.zst", "-C", work + "/packaged", "bin");
-        ByteArrayOutputStream zip = new ByteArrayOutputStream();
-        try (ZipOutputStream entries = new ZipOutputStream(zip)) {
-            entries.putNextEntry(new ZipEntry("pkg-kubernetes.tar.zst"));
-            entries.write(Files.readAllBytes(work.resolve("pkg-kubernetes.tar.zst")));
-        }
-        condaPackage = zip.toByteArray();
-        String platform = System.getProperty("os.arch").equals("amd64") ? "linux-64" : "linux-aarch64";
-        Path checksums = Files.writeString(
-                work.resolve("checksums"),
-                sha256(condaPackage) + "  conda.anaconda.org/conda-forge/" + platform + "/kubernetes-1.conda\n");
-        assertThat(build(Map.of(
-                        "SHARDWRIGHT_SITES",
-                        address,
-                        "SHARDWRIGHT_CHECKSUMS",
-                        checksums.toString(),
-                        "PATH",
-                        go.getParent() + ":" + System.getenv("PATH"))))
-                .isZero();
+        scripts.program("micromamba", """
+                case $* in *--channel\\ conda-forge*kubernetes-server=1.*kubernetes-client=1.*) ;; *) exit 1 ;; esac
+                while [ "$1" != --prefix ]; do shift; done
+                mkdir -p "$2/bin"
+                for name in kube-apiserver kubectl; do printf '#!/bin/sh\\necho packaged\\n' >"$2/bin/$name"; done
+                """);
+        assertThat(build()).isZero();
         assertThat(programOutputs()).containsExactly("built", "packaged", "packaged");
     }
 
     /** The checksum of this etcd differs from the checksum in the repository. */
     @Test
     void rejectsEtcdWithAWrongChecksum() throws Exception {
-        assertThat(build(Map.of("SHARDWRIGHT_SITES", address))).isNotZero();
+        assertThat(build()).isNotZero();
         try (Stream<Path> files = Files.walk(work.resolve("cache"))) {
             assertThat(files.map(file -> file.getFileName().toString())).doesNotContain("etcd");
         }
@@ -117,6 +102,15 @@ class KubeBinariesTest {
     }
 
     @Test
+    void doesNotUseAnotherVersionOfKind() throws Exception {
+        scripts.program("kind", "echo kind v0.20.0 go1.20.4 linux/amd64");
+
+        assertThat(kindTools()).isZero();
+
+        assertThat(work.resolve("cache/kind/bin/kind")).hasBinaryContent(program);
+    }
+
+    @Test
     void rejectsKindWithAWrongChecksum() throws Exception {
         damaged = true;
 
@@ -128,20 +122,16 @@ class KubeBinariesTest {
 
     /** Runs {@code dev/kind/cluster tools} with a PATH without kind, kubectl and Go, even if this machine has them. */
     private int kindTools() throws Exception {
-        String path = script("path/docker", "true").getParent().toString();
-        run(
-                Map.of(),
-                "bash",
-                "-c",
-                "ln -s $(type -P basename chmod curl date dirname mkdir mv sed sha256sum shasum tr uname) \"$0\"",
-                path);
-        return run(Map.of("SHARDWRIGHT_SITES", address, "PATH", path), "dev/kind/cluster", "tools");
+        return scripts.program("docker", "true")
+                .onlyPrograms("basename chmod curl date dirname mkdir mv sed sha256sum tr uname".split(" ", -1))
+                .run("dev/kind/cluster", "tools")
+                .code();
     }
 
-    private int build(Map<String, String> environment) throws Exception {
+    private int build() throws Exception {
         List<String> command = new ArrayList<>(List.of("dev/cluster", "build"));
         command.addAll(KubeBinaries.PROGRAMS);
-        return run(environment, command.toArray(String[]::new));
+        return scripts.run(command.toArray(String[]::new)).code();
     }
 
     /** Runs each program in the folder that the tests use, and returns the outputs. */
@@ -160,30 +150,12 @@ class KubeBinariesTest {
         return printed;
     }
 
-    private Path script(String name, String text) throws IOException {
-        Path file = work.resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + text);
-        assertThat(file.toFile().setExecutable(true)).isTrue();
-        return file;
-    }
-
-    private int run(Map<String, String> environment, String... command) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("SHARDWRIGHT_CACHE", work.resolve("cache").toString());
-        builder.environment().put("SHARDWRIGHT_LOG", work.resolve("log").toString());
-        builder.environment().putAll(environment);
-        Process process = builder.start();
-        System.out.println(new String(process.getInputStream().readAllBytes(), UTF_8));
-        return process.waitFor();
-    }
-
     private void answer(HttpExchange request) throws IOException {
         String path = request.getRequestURI().getPath();
-        byte[] file = path.endsWith(".conda") ? condaPackage : path.contains(".tar.gz") ? archive : program;
+        byte[] file = path.contains(".tar.gz") ? archive : program;
         byte[] body = path.contains(".sha256") ? sha256(file).getBytes(UTF_8) : damaged ? new byte[1] : file;
         try (request) {
-            if (condaPackage != null && !path.endsWith(".conda")) {
+            if (unavailable) {
                 request.sendResponseHeaders(404, -1);
                 return;
             }

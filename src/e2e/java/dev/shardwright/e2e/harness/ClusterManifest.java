@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.harness;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -10,13 +12,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /** An ElasticCluster as a YAML document. It does not use the model classes, so tests can also make it invalid. */
 public final class ClusterManifest {
-    private static final Path CLUSTERS = Path.of("src", "e2e", "resources", "clusters");
-
     /** The class Serialization would parse a text that begins with a bracket as JSON. */
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -28,13 +29,13 @@ public final class ClusterManifest {
 
     /** Loads a file from src/e2e/resources/clusters. */
     public static ClusterManifest load(String name) {
-        return read(CLUSTERS.resolve(name + ".yaml"));
+        return parse(Template.fill("clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest())));
     }
 
-    /** Reads a file that contains one ElasticCluster. */
+    /** Reads a file that contains one ElasticCluster, and gives it the newest available version. */
     public static ClusterManifest read(Path file) {
         try {
-            return parse(Files.readString(file));
+            return parse(AVAILABLE.withNewest(Files.readString(file)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

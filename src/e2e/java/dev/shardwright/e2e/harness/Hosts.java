@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.harness;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -13,7 +15,6 @@ import java.util.TreeMap;
 /** Runs commands as root on Kubernetes nodes, in privileged pods: to change sysctls, send signals, measure memory. */
 public final class Hosts implements AutoCloseable {
     private static final String NAMESPACE = "shardwright-e2e-hosts";
-    private static final String IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:9.5.3";
     private static final String CONTAINER = "shell";
 
     private final KubernetesClient client;
@@ -95,7 +96,7 @@ public final class Hosts implements AutoCloseable {
                 .endToleration()
                 .addNewContainer()
                 .withName(CONTAINER)
-                .withImage(IMAGE)
+                .withImage(AVAILABLE.image())
                 .withCommand("sleep", "1d")
                 .withNewSecurityContext()
                 .withPrivileged(true)

@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.harness;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.Map;
@@ -53,6 +55,8 @@ public final class LogSource {
         namespace.apply(Template.fill(
                 "parts/log-source.yaml",
                 Map.of(
+                        "IMAGE",
+                        AVAILABLE.image(),
                         "NAME",
                         name,
                         "SCRIPT",

@@ -10,14 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** samples/log-stack in a namespace, as a user applies it. */
 public final class LogStack {
     /** The indices with logs, and those with documents that Elasticsearch has refused. */
     public static final String INDICES = "logs-*,refused-*";
 
-    private static final Path SAMPLE = Path.of("samples", "log-stack");
     private static final Duration START = Duration.ofMinutes(10);
     private static final String PART_OF = "app.kubernetes.io/part-of";
     private static final String COMPONENT = "app.kubernetes.io/component";
@@ -49,12 +47,8 @@ public final class LogStack {
     /** Reverts all changes to the files. */
     public void restore() {
         boolean oneHost = LocalKubernetes.isOneHost();
-        try (Stream<Path> files = Files.walk(SAMPLE)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = folder.resolve("sample").resolve(SAMPLE.relativize(file));
-                Files.createDirectories(copy.getParent());
-                Files.writeString(copy, Files.readString(file));
-            }
+        Samples.copy("log-stack", folder.resolve("sample"));
+        try {
             Files.writeString(
                     folder.resolve("kustomization.yaml"),
                     Template.fill(
@@ -121,14 +115,6 @@ public final class LogStack {
 
     public Cluster elasticsearch() {
         return namespace.cluster("logs");
-    }
-
-    /** The version of Elasticsearch in the sample. */
-    public String version() {
-        return ClusterManifest.read(SAMPLE.resolve("elasticsearch.yaml"))
-                .spec()
-                .path("version")
-                .asText();
     }
 
     /** The ready pods of a component. */

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The images of dev/images that only some tests need. */
 enum TestImage {
-    S3PROXY("shardwright.dev/test/s3proxy:4.1.0"),
-    OPENSEARCH("shardwright.dev/test/opensearch:3.6.0");
+    S3PROXY("shardwright.dev/test/s3proxy:" + DevVersions.get("S3PROXY_VERSION")),
+    OPENSEARCH("shardwright.dev/test/opensearch:" + DevVersions.get("OPENSEARCH_VERSION"));
 
     private final String reference;
 

@@ -1,4 +1,4 @@
-// The two parts of Argo CD that compare and sync manifests, as one program. dev/argocd/test builds it inside the module of Argo CD.
+// Command argocd is the two parts of Argo CD that compare and sync manifests, as one program.
 package main
 
 import (
