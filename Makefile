@@ -39,7 +39,7 @@ lint: ## Runs shellcheck, checks the format, and compiles with Error Prone, wher
 check: ## Formats, compiles what has changed, and runs the unit tests, in under a minute
 	@dev/require-jdk
 	@dev/stale
-	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**' -DexcludedGroups=simulation
+	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation
 
 .PHONY: simulate
 simulate: ## Runs all simulations with many random stories, or one story with its trace: make simulate SEED=7

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real Argo CD syncs our manifests and samples from Git. {@code dev/argocd/test} runs it. */
 @Execution(ExecutionMode.SAME_THREAD)
-@EnabledIfSystemProperty(named = "argocd.home", matches = ".+")
+@EnabledIfSystemProperty(named = "argocd.home", matches = ".+", disabledReason = "needs Argo CD: run dev/argocd/test")
 class ArgoCdSyncTest extends OperatorTest {
     private static final String SERVER_SIDE = "argocd.argoproj.io/compare-options: ServerSideDiff=true";
 

@@ -3,6 +3,7 @@ package dev.shardwright.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.shardwright.e2e.harness.DevVersions;
 import dev.shardwright.scripts.ScriptRunner.Result;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -95,6 +96,31 @@ class RefusedDownloadsTest {
         maven(error);
 
         assertThat(scripts.run("dev/maven", "test")).isEqualTo(new Result(1, error + "\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ERROR: failed to solve: a:3: failed to resolve source metadata for r.example/a:3: 429 | the image r.example/a:3.",
+                "#9 4.1 [ERROR] Could not find artifact a.b:c:jar:1 in central | a.b:c:jar:1",
+            })
+    void aDownloadInsideTheBuildOfDocker(String error, String missing) throws Exception {
+        scripts.program("docker", "[ $1 != build ] || { echo '%s' >&2; exit 1; }".formatted(error));
+
+        assertOneLine(scripts.run("dev/kind/cluster", "operator", "name"), missing);
+    }
+
+    @Test
+    void theNodeImageOfKind() throws Exception {
+        scripts.program("kubectl", "true").program("docker", "echo 8000000000").program("kind", """
+                case $1 in
+                  version) echo kind %s go1.26.0 ;;
+                  create) echo 'ERROR: failed to create cluster: failed to pull image "kindest/node:v1": failed'; exit 1 ;;
+                esac""".formatted(
+                        DevVersions.get("KIND_VERSION")));
+
+        assertOneLine(scripts.run("dev/kind/cluster", "up"), "the image kindest/node:v1.");
     }
 
     @Test

@@ -17,6 +17,9 @@ public final class ScriptRunner {
     private static final List<String> REMOVED =
             List.of("CLUSTER", "KUBECONFIG", "KIND_IMAGE", "ELASTICSEARCH_VERSIONS", "MAKEFLAGS", "MAKELEVEL");
 
+    /** A process that starts while a script is written inherits the open file, and Linux then does not run the script. */
+    private static final Object WRITE_OR_START = new Object();
+
     private final Path work;
     private final Map<String, String> environment = new HashMap<>();
 
@@ -66,7 +69,9 @@ public final class ScriptRunner {
     public Path script(String name, String text) throws IOException {
         Path file = work.resolve(name);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + text);
+        synchronized (WRITE_OR_START) {
+            Files.writeString(file, "#!/bin/sh\n" + text);
+        }
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
@@ -83,7 +88,10 @@ public final class ScriptRunner {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(REMOVED);
         builder.environment().putAll(environment);
-        Process process = builder.start();
+        Process process;
+        synchronized (WRITE_OR_START) {
+            process = builder.start();
+        }
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         System.out.println(output);
         return new Result(process.waitFor(), output);
