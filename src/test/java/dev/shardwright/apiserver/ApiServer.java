@@ -261,17 +261,23 @@ public final class ApiServer {
         }
         for (CustomResourceDefinition crd : crds) {
             client.resource(crd).forceConflicts().serverSideApply();
-            client.resource(crd)
-                    .waitUntilCondition(
-                            live -> live != null
-                                    && live.getStatus() != null
-                                    && live.getStatus().getConditions() != null
-                                    && live.getStatus().getConditions().stream()
-                                            .anyMatch(condition -> "Established".equals(condition.getType())
-                                                    && "True".equals(condition.getStatus())),
-                            30,
-                            TimeUnit.SECONDS);
+            awaitEstablished(crd.getMetadata().getName());
         }
+    }
+
+    /** Waits until the API server serves this CRD. kubectl wait fails instead if the CRD has no conditions yet. */
+    void awaitEstablished(String crd) {
+        client.resources(CustomResourceDefinition.class)
+                .withName(crd)
+                .waitUntilCondition(
+                        live -> live != null
+                                && live.getStatus() != null
+                                && live.getStatus().getConditions() != null
+                                && live.getStatus().getConditions().stream()
+                                        .anyMatch(condition -> "Established".equals(condition.getType())
+                                                && "True".equals(condition.getStatus())),
+                        30,
+                        TimeUnit.SECONDS);
     }
 
     private static final class Shared {

@@ -66,12 +66,8 @@ final class ArgoCd implements AutoCloseable {
                 "{\"stringData\":{\"server.secretkey\":\"for-tests-only\"}}");
 
         // The part of Argo CD that would create the project does not run.
-        kubectl(
-                "wait",
-                "--for=condition=Established",
-                "--timeout=1m",
-                "crd/appprojects.argoproj.io",
-                "crd/applications.argoproj.io");
+        server.awaitEstablished("appprojects.argoproj.io");
+        server.awaitEstablished("applications.argoproj.io");
         Path project = Files.writeString(folder.resolve("project.yaml"), """
                 apiVersion: argoproj.io/v1alpha1
                 kind: AppProject
