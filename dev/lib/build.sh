@@ -88,9 +88,9 @@ get_from_conda_forge() {
 # download ADDRESS: downloads into the current folder, and verifies the checksum from dev/lib/checksums, or from
 # ADDRESS.sha256 if it is not listed there.
 download() {
-  local sum advice="Check the network, or set SHARDWRIGHT_SITES to a mirror."
+  local sum
   sum=$(awk -v address="$1" '$2 == address {print $1}' "$CHECKSUMS")
-  [ -n "$sum" ] || sum=$(curl -sSfL --retry 3 "$SITES/$1.sha256" | cut -d ' ' -f 1) || refused "$1.sha256" "$advice"
-  COLUMNS=50 curl -fL --retry 3 --progress-bar -O "$SITES/$1" || refused "$1" "$advice"
+  [ -n "$sum" ] || sum=$(curl -sSfL --retry 3 "$SITES/$1.sha256" | cut -d ' ' -f 1) || refused "$1.sha256" "$SITES_ADVICE"
+  COLUMNS=50 curl -fL --retry 3 --progress-bar -O "$SITES/$1" || refused "$1" "$SITES_ADVICE"
   echo "$sum  ${1##*/}" | sha256sum --check
 }

@@ -15,6 +15,7 @@ MARK=SHARDWRIGHT_DEV_PROCESS       # environment variable that identifies our pr
 
 # SHARDWRIGHT_SITES is a mirror: it has https://dl.k8s.io/... at SHARDWRIGHT_SITES/dl.k8s.io/...
 SITES=${SHARDWRIGHT_SITES:-https:/}
+SITES_ADVICE="Check the network, or set SHARDWRIGHT_SITES to a mirror."
 
 POD_CIDR=10.244.0.0/16             # node N has 10.244.N.0/24; 10.244.0.0/24 holds the addresses below, all on lo
 SERVICE_CIDR=10.96.0.0/16

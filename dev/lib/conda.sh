@@ -10,7 +10,7 @@ conda_programs() {
 
 # Takes no dependencies: the programs need only the libraries of the system.
 conda_unpack() {
-  # micromamba lists each environment in the home directory, and keeps each package. Both are not needed.
+  # A temporary root, so that micromamba leaves no packages and no list of environments in the home directory.
   local root=$PWD/.conda
   MAMBA_REGISTER_ENVS=false micromamba create --yes --root-prefix "$root" --prefix "$root/environment" \
     --override-channels --channel conda-forge --no-deps "$@" ||

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every sample works with the newest available version. The quickstart and the folders for kubectl apply -k have their own tests. */
+/**
+ * Every sample works with the newest available version. The quickstart and the folders for kubectl apply -k have their
+ * own tests.
+ */
 @EndToEnd
 @DisplayName("A6 samples")
 class A06SamplesTest {

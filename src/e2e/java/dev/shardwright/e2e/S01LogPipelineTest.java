@@ -47,7 +47,7 @@ class S01LogPipelineTest {
     @Test
     @DisplayName("S1 log stack: every accepted line is stored exactly once, whichever component fails")
     void everyLineOnce(TestNamespaces namespaces, Hosts hosts, Operator operator, Figures figures) {
-        // Filebeat does not support 7.17, so there is no other upgrade to test.
+        // The upgrade ends at the major version of Filebeat in the sample.
         String firstVersion = AVAILABLE.major(8);
         String version = AVAILABLE.major(9);
         Console.print("  seed %d (repeat it with -De2e.seed=%d)".formatted(seed, seed));
