@@ -33,20 +33,8 @@ final class QuickStart {
 
     public static void main(String[] args) throws IOException {
         QuickStart elasticsearch = new QuickStart(Path.of(args[0]));
-        elasticsearch.begin(
-                "lib/tools/server-cli",
-                "org.elasticsearch.server.cli.SystemJvmOptions",
-                "maybeAttachEntitlementAgent",
-                code -> code.invokestatic(STREAM, "empty", MethodTypeDesc.of(STREAM), true).areturn());
-        elasticsearch.begin(
-                "lib", "org.elasticsearch.entitlement.bootstrap.EntitlementBootstrap", "bootstrap", CodeBuilder::return_);
-        elasticsearch.begin(
-                "lib", "org.elasticsearch.bootstrap.Elasticsearch", "entitlementSelfTest", CodeBuilder::return_);
-        elasticsearch.begin(
-                "lib",
-                "org.elasticsearch.entitlement.runtime.policy.PolicyUtils",
-                "createPluginPolicies",
-                code -> code.invokestatic(CD_Map, "of", MethodTypeDesc.of(CD_Map), true).areturn());
+        elasticsearch.skipEntitlements();
+        // These only save time. A version without such a method stays as it is.
         elasticsearch.begin("lib", "org.elasticsearch.plugins.PluginsUtils", "checkBundleJarHell", CodeBuilder::return_);
         elasticsearch.begin(
                 "lib",
@@ -60,23 +48,46 @@ final class QuickStart {
                 code -> code.iconst_1().istore(code.parameterSlot(2)));
     }
 
-    /** Puts code before that of a method of a class in one of the folder's jars. */
-    private void begin(String folder, String type, String method, Consumer<CodeBuilder> code) throws IOException {
-        int changed = 0;
+    /** Versions from 8.18 have this check. A node with only a part of it does not start, so all four changes must apply. */
+    private void skipEntitlements() throws IOException {
+        boolean hasCheck = begin(
+                "lib",
+                "org.elasticsearch.entitlement.runtime.policy.PolicyUtils",
+                "createPluginPolicies",
+                code -> code.invokestatic(CD_Map, "of", MethodTypeDesc.of(CD_Map), true).areturn());
+        if (!hasCheck) {
+            return;
+        }
+        boolean skipped = begin(
+                        "lib/tools/server-cli",
+                        "org.elasticsearch.server.cli.SystemJvmOptions",
+                        "maybeAttachEntitlementAgent",
+                        code -> code.invokestatic(STREAM, "empty", MethodTypeDesc.of(STREAM), true).areturn())
+                && begin("lib", "org.elasticsearch.entitlement.bootstrap.EntitlementBootstrap", "bootstrap", CodeBuilder::return_)
+                && begin("lib", "org.elasticsearch.bootstrap.Elasticsearch", "entitlementSelfTest", CodeBuilder::return_);
+        if (!skipped) {
+            throw new IllegalStateException("This version checks entitlements in another way. Adapt skipEntitlements.");
+        }
+    }
+
+    /** Puts code before that of a method of a class in one of the folder's jars. Returns whether there is such a method. */
+    private boolean begin(String folder, String type, String method, Consumer<CodeBuilder> code) throws IOException {
         for (Path jar : jars(folder)) {
             try (FileSystem files = FileSystems.newFileSystem(jar)) {
                 Path file = files.getPath(type.replace('.', '/') + ".class");
-                if (Files.exists(file)) {
+                if (Files.exists(file) && hasOne(Files.readAllBytes(file), method)) {
                     FileTime time = Files.getLastModifiedTime(file);
                     Files.write(file, begun(Files.readAllBytes(file), method, code));
                     Files.setLastModifiedTime(file, time);
-                    changed++;
+                    return true;
                 }
             }
         }
-        if (changed != 1) {
-            throw new IllegalStateException(type + " is in " + changed + " jars of " + home.resolve(folder));
-        }
+        return false;
+    }
+
+    private static boolean hasOne(byte[] type, String method) {
+        return ClassFile.of().parse(type).methods().stream().filter(m -> m.methodName().equalsString(method)).count() == 1;
     }
 
     private List<Path> jars(String folder) throws IOException {
@@ -89,10 +100,6 @@ final class QuickStart {
         // Code that is never reached has no local variables that a debugger could show.
         ClassFile format = ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG);
         var model = format.parse(type);
-        long found = model.methods().stream().filter(m -> m.methodName().equalsString(method)).count();
-        if (found != 1) {
-            throw new IllegalStateException(found + " methods " + method + " in " + model.thisClass().asInternalName());
-        }
         CodeTransform first = new CodeTransform() {
             @Override
             public void atStart(CodeBuilder builder) {

@@ -6,6 +6,8 @@ ELASTICSEARCH_ZIP=org.elasticsearch.distribution.integ-test-zip:elasticsearch
 
 # A plugin for tests that keeps repositories in S3, as this distribution has none.
 S3_PLUGIN=$(dirname "$DEV")/src/e2e/s3-plugin
+# Another one, for what the modules of the official image add: node shutdown, system indices, routes of data streams.
+MODULES_PLUGIN=$(dirname "$DEV")/src/e2e/modules-plugin
 
 # elasticsearch_java VERSION: the feature version of the Java that runs it.
 elasticsearch_java() { if [ "${1%%.*}" -lt 9 ]; then echo 17; else echo 25; fi; }
@@ -24,7 +26,7 @@ elasticsearch_is_served() {
 
 # build_elasticsearch VERSION [--optional]
 build_elasticsearch() {
-  local version=$1 out=$IMAGES/elasticsearch-$1.tar key sources config layers files java plugin=
+  local version=$1 out=$IMAGES/elasticsearch-$1.tar key sources config layers files java modules plugin=
   java=$(elasticsearch_java "$version")
   sources=$(hash_of "$HERE"/elasticsearch/* "$HERE/lib.sh" "$HERE/nofile.c" "$HERE/archive.py")
   # The plugin is written against the classes of these versions.
@@ -32,7 +34,9 @@ build_elasticsearch() {
     mapfile -t files < <(find "$S3_PLUGIN" -type f ! -name '*.md' | sort)
     plugin=$(hash_of "${files[@]}")
   fi
-  key=$(hash_of "$sources" "$plugin")
+  mapfile -t files < <(find "$MODULES_PLUGIN" -type f ! -name '*.md' | sort)
+  modules=$(hash_of "$sources" "${files[@]}")
+  key=$(hash_of "$modules" "$plugin")
   if ! is_current "$out" "$key"; then
     install_packages mvn:maven
     [ "${2:-}" != --optional ] || elasticsearch_is_served "$version" || return 0
@@ -42,7 +46,10 @@ build_elasticsearch() {
     layers=("$(layer "elasticsearch-base-$sources" elasticsearch_base)"
       "$(layer "elasticsearch-java-$(hash_of "$(jdk "$java")/release" "$HERE/lib.sh")" elasticsearch_jdk "$java")"
       "$(layer "elasticsearch-$version-$sources" elasticsearch_server "$version")")
-    [ "${version%%.*}" -lt 8 ] || layers+=("$(layer "elasticsearch-archives-$version-$sources" elasticsearch_archives "${layers[@]}")")
+    layers+=("$(layer "elasticsearch-modules-$version-$modules" elasticsearch_modules_plugin "$version" "${layers[2]}")")
+    # Up to 8.2, a script starts the server, and not a program in Java.
+    [[ $version == 7.* || $version == 8.[012].* ]] ||
+      layers+=("$(layer "elasticsearch-archives-$version-$modules" elasticsearch_archives "${layers[@]}")")
     [ -z "$plugin" ] || layers+=("$(layer "elasticsearch-s3-$version-$key" elasticsearch_s3_plugin "$version" "${layers[2]}")")
     config='{"User": "1000:0", "WorkingDir": "/usr/share/elasticsearch", "Entrypoint": ["/bin/tini", "--", "/usr/local/bin/docker-entrypoint.sh"],
       "Cmd": ["eswrapper"], "ExposedPorts": {"9200/tcp": {}, "9300/tcp": {}},
@@ -130,6 +137,21 @@ elasticsearch_archives() {
   # shellcheck disable=SC2012
   mv "$(ls -S "$root/$home"/launcher-*.jsa | head -n 1)" $home/launcher.jsa
   echo -XX:SharedArchiveFile=/$home/server.jsa >$home/config/jvm.options.d/archive.options
+  elasticsearch_owners
+}
+
+# elasticsearch_modules_plugin VERSION SERVER-LAYER: compiled against the server itself.
+elasticsearch_modules_plugin() {
+  local home=usr/share/elasticsearch version=$1 plugin=usr/share/elasticsearch/plugins/shardwright-test-modules compiler release=17
+  compiler=$(jdk 25)/bin
+  [ "${version%%.*}" -lt 9 ] || release=21
+  mkdir -p $plugin server classes
+  tar --extract --file "$2" --directory server ./$home/lib
+  rm -rf server/$home/lib/*/
+  "$compiler/java" -XX:TieredStopAtLevel=1 "$HERE/elasticsearch/CompilePlugin.java" "$MODULES_PLUGIN" server/$home/lib $release classes
+  "$compiler/jar" --create --file $plugin/shardwright-test-modules.jar --date 1980-01-01T00:00:02Z -C classes .
+  sed "s/@VERSION@/$version/; s/@JAVA@/$release/" "$MODULES_PLUGIN/plugin-descriptor.properties" >$plugin/plugin-descriptor.properties
+  rm -rf server classes
   elasticsearch_owners
 }
 

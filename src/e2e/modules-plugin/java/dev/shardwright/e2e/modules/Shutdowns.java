@@ -1,0 +1,165 @@
+package dev.shardwright.e2e.modules;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.elasticsearch.ResourceNotFoundException;
+import org.elasticsearch.action.ActionListener;
+import org.elasticsearch.action.ActionType;
+import org.elasticsearch.cluster.ClusterState;
+import org.elasticsearch.cluster.block.ClusterBlockException;
+import org.elasticsearch.cluster.block.ClusterBlockLevel;
+import org.elasticsearch.cluster.metadata.Metadata;
+import org.elasticsearch.cluster.metadata.NodesShutdownMetadata;
+import org.elasticsearch.cluster.metadata.SingleNodeShutdownMetadata;
+import org.elasticsearch.cluster.metadata.SingleNodeShutdownMetadata.Type;
+import org.elasticsearch.cluster.node.DiscoveryNode;
+import org.elasticsearch.cluster.routing.RerouteService;
+import org.elasticsearch.cluster.routing.RoutingNode;
+import org.elasticsearch.common.Priority;
+import org.elasticsearch.core.TimeValue;
+import org.elasticsearch.injection.guice.Inject;
+
+/** The node shutdown API. The records are the server's own, so its readiness service and its allocation react. */
+public final class Shutdowns {
+    static final ActionType<MapResponse> PUT = MapAction.type("cluster:admin/shutdown/create");
+    static final ActionType<MapResponse> GET = MapAction.type("cluster:admin/shutdown/get");
+    static final ActionType<MapResponse> DELETE = MapAction.type("cluster:admin/shutdown/delete");
+
+    private Shutdowns() {}
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, SingleNodeShutdownMetadata> records(ClusterState state) {
+        NodesShutdownMetadata all = state.metadata().custom(NodesShutdownMetadata.TYPE);
+        return all == null ? new HashMap<>() : new HashMap<>((Map<String, SingleNodeShutdownMetadata>)
+                Calls.invoke(all, "getAll(NodeMetadataMap)?"));
+    }
+
+    private static ClusterState with(ClusterState state, Map<String, SingleNodeShutdownMetadata> records) {
+        return ClusterState.builder(state)
+                .metadata(Metadata.builder(state.metadata())
+                        .putCustom(NodesShutdownMetadata.TYPE, new NodesShutdownMetadata(records)))
+                .build();
+    }
+
+    /** Creates or replaces the record of a node. */
+    public static final class Put extends MapAction {
+        private final RerouteService allocation;
+
+        @Inject
+        public Put(Services node, RerouteService allocation) {
+            super(PUT, node);
+            this.allocation = allocation;
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            SingleNodeShutdownMetadata wanted = record(request, state);
+            update(
+                    current -> {
+                        Map<String, SingleNodeShutdownMetadata> records = records(current);
+                        return isSame(records.put(wanted.getNodeId(), wanted), wanted) ? current : with(current, records);
+                    },
+                    answer,
+                    () -> allocation.reroute(actionName, Priority.URGENT, acknowledging(answer)));
+        }
+
+        private static SingleNodeShutdownMetadata record(MapRequest request, ClusterState state) {
+            DiscoveryNode node = state.nodes().get(request.required("nodeId"));
+            SingleNodeShutdownMetadata.Builder record = SingleNodeShutdownMetadata.builder()
+                    .setNodeId(request.required("nodeId"))
+                    .setType(Type.parse(request.required("type")))
+                    .setReason(request.required("reason"))
+                    .setStartedAtMillis(System.currentTimeMillis())
+                    .setNodeSeen(node != null)
+                    .setTargetNodeName(request.text("target_node_name").orElse(null))
+                    .setAllocationDelay(request.text("allocation_delay")
+                            .map(delay -> TimeValue.parseTimeValue(delay, "allocation_delay"))
+                            .orElse(null));
+            if (node != null) {
+                Calls.invokeIfPresent(record, "setNodeEphemeralId", node.getEphemeralId());
+            }
+            return record.build();
+        }
+
+        private static boolean isSame(SingleNodeShutdownMetadata existing, SingleNodeShutdownMetadata wanted) {
+            return existing != null
+                    && existing.getType() == wanted.getType()
+                    && existing.getReason().equals(wanted.getReason())
+                    && Objects.equals(existing.getAllocationDelay(), wanted.getAllocationDelay())
+                    && Objects.equals(existing.getTargetNodeName(), wanted.getTargetNodeName());
+        }
+    }
+
+    /** Removes the record of a node. */
+    public static final class Delete extends MapAction {
+        private final RerouteService allocation;
+
+        @Inject
+        public Delete(Services node, RerouteService allocation) {
+            super(DELETE, node);
+            this.allocation = allocation;
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            String id = request.required("nodeId");
+            if (!records(state).containsKey(id)) {
+                throw new ResourceNotFoundException("node [" + id + "] is not currently shutting down");
+            }
+            update(
+                    current -> {
+                        Map<String, SingleNodeShutdownMetadata> records = records(current);
+                        return records.remove(id) == null ? current : with(current, records);
+                    },
+                    answer,
+                    () -> allocation.reroute(actionName, Priority.URGENT, acknowledging(answer)));
+        }
+    }
+
+    /** Lists records. Their status comes from the routing table alone. */
+    public static final class Get extends MapAction {
+        @Inject
+        public Get(Services node) {
+            super(GET, node);
+        }
+
+        @Override
+        protected ClusterBlockException checkBlock(MapRequest request, ClusterState state) {
+            return state.blocks().globalBlockedException(ClusterBlockLevel.METADATA_READ);
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            Map<String, SingleNodeShutdownMetadata> records = records(state);
+            request.text("nodeId").ifPresent(ids -> records.keySet().retainAll(Set.of(ids.split(","))));
+            List<Object> nodes = new ArrayList<>();
+            records.values().forEach(record -> nodes.add(describe(record, state)));
+            answer.onResponse(new MapResponse("nodes", nodes));
+        }
+
+        private static Map<String, Object> describe(SingleNodeShutdownMetadata record, ClusterState state) {
+            RoutingNode shards = state.getRoutingNodes().node(record.getNodeId());
+            int remaining = record.getType() == Type.RESTART || shards == null ? 0 : shards.size();
+            boolean seen = record.getNodeSeen() || state.nodes().nodeExists(record.getNodeId());
+            String status = remaining > 0 ? "IN_PROGRESS" : seen || record.getType() == Type.RESTART ? "COMPLETE" : "NOT_STARTED";
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("node_id", record.getNodeId());
+            json.put("type", record.getType().name());
+            json.put("reason", record.getReason());
+            if (record.getAllocationDelay() != null) {
+                json.put("allocation_delay", record.getAllocationDelay().getStringRep());
+            }
+            json.put("shutdown_startedmillis", record.getStartedAtMillis());
+            json.put("status", status);
+            json.put("shard_migration", new HashMap<>(Map.of("status", status, "shard_migrations_remaining", remaining)));
+            json.put("persistent_tasks", new HashMap<>(Map.of("status", "COMPLETE")));
+            json.put("plugins", new HashMap<>(Map.of("status", "COMPLETE")));
+            return json;
+        }
+    }
+}
