@@ -11,15 +11,15 @@ spec:
     - name: master
       replicas: 1
       roles: [master]
-      heap: 400Mi
+      heap: 512Mi
       resources: &small
-        requests: {cpu: 50m, memory: 900Mi}
-        limits: {memory: 900Mi}
+        requests: {cpu: 50m, memory: 1536Mi}
+        limits: {memory: 1536Mi}
       storage: {size: 1Gi}
     - name: data
       replicas: 1
       roles: [data, ingest]
-      heap: 400Mi
+      heap: 512Mi
       resources: *small
       storage: {size: 1Gi}
       autoscaling:

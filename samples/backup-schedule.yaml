@@ -20,10 +20,10 @@ spec:
     - name: all
       replicas: 3
       roles: [master, data, ingest]
-      heap: 400Mi
+      heap: 512Mi
       resources:
-        requests: {cpu: 100m, memory: 1Gi}
-        limits: {memory: 1Gi}
+        requests: {cpu: 100m, memory: 1536Mi}
+        limits: {memory: 1536Mi}
       storage: {size: 2Gi}
 ---
 apiVersion: shardwright.dev/v1alpha1

@@ -46,8 +46,8 @@ spec:
     - name: all
       replicas: 1
       roles: [master, data, ingest, remote_cluster_client]
-      heap: 400Mi
+      heap: 512Mi
       resources:
-        requests: {cpu: 100m, memory: 1Gi}
-        limits: {memory: 1Gi}
+        requests: {cpu: 100m, memory: 1536Mi}
+        limits: {memory: 1536Mi}
       storage: {size: 2Gi}

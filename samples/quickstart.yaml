@@ -12,16 +12,16 @@ spec:
     - name: master
       replicas: 3
       roles: [master]
-      heap: 400Mi
+      heap: 512Mi
       resources:
-        requests: {cpu: 100m, memory: 1Gi}
-        limits: {memory: 1Gi}
+        requests: {cpu: 100m, memory: 1536Mi}
+        limits: {memory: 1536Mi}
       storage: {size: 2Gi}
     - name: data
       replicas: 2
       roles: [data, ingest]
-      heap: 400Mi
+      heap: 512Mi
       resources:
-        requests: {cpu: 100m, memory: 1Gi}
-        limits: {memory: 1Gi}
+        requests: {cpu: 100m, memory: 1536Mi}
+        limits: {memory: 1536Mi}
       storage: {size: 2Gi}

@@ -18,15 +18,15 @@ spec:
     - name: master
       replicas: 3
       roles: [master]
-      heap: 400Mi
+      heap: 512Mi
       resources: &small
-        requests: {cpu: 50m, memory: 900Mi}
-        limits: {memory: 900Mi}
+        requests: {cpu: 50m, memory: 1536Mi}
+        limits: {memory: 1536Mi}
       storage: {size: 1Gi}
     - name: hot
       replicas: 1
       roles: [data_hot, data_content, ingest]
-      heap: 400Mi
+      heap: 512Mi
       resources: *small
       storage: {size: 2Gi}
       config:
@@ -42,7 +42,7 @@ spec:
     - name: warm
       replicas: 1
       roles: [data_warm]
-      heap: 400Mi
+      heap: 512Mi
       resources: *small
       storage: {size: 4Gi}
       config:
@@ -52,6 +52,6 @@ spec:
     - name: coordinating
       replicas: 1
       roles: []
-      heap: 400Mi
+      heap: 512Mi
       resources: *small
       storage: {size: 1Gi}

@@ -9,5 +9,5 @@ spec:
   - name: node
     replicas: 3
     roles: [master, data, ingest]
-    resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
+    resources: {requests: {cpu: 100m, memory: "${MEMORY}"}, limits: {memory: "${MEMORY}"}}
     storage: {size: 1Gi}

@@ -9,10 +9,10 @@ spec:
   - name: master
     replicas: 1
     roles: [master]
-    resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
+    resources: {requests: {cpu: 100m, memory: "${MEMORY}"}, limits: {memory: "${MEMORY}"}}
     storage: {size: 1Gi}
   - name: data
     replicas: 2
     roles: [data, ingest]
-    resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
+    resources: {requests: {cpu: 100m, memory: "${MEMORY}"}, limits: {memory: "${MEMORY}"}}
     storage: {size: 1Gi}

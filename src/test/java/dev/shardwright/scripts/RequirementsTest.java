@@ -61,7 +61,7 @@ class RequirementsTest {
         Result result = kindUp(4 * GIGABYTE, "28.2.2", true);
 
         assertThat(result.code()).isNotZero();
-        assertThat(result.messages()).singleElement().asString().contains("4000 MB", "6000 MB", "Docker Desktop");
+        assertThat(result.messages()).singleElement().asString().contains("4000 MB", "7500 MB", "Docker Desktop");
         assertThat(work.resolve("created")).doesNotExist();
     }
 

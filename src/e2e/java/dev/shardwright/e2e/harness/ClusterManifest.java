@@ -29,13 +29,13 @@ public final class ClusterManifest {
 
     /** Loads a file from src/e2e/resources/clusters. */
     public static ClusterManifest load(String name) {
-        return parse(Template.fill("clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest())));
+        return parse(Template.fill("clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)));
     }
 
     /** Reads a file that contains one ElasticCluster, and gives it the newest available version. */
     public static ClusterManifest read(Path file) {
         try {
-            return parse(AVAILABLE.withNewest(Files.readString(file)));
+            return parse(NodeMemory.fit(AVAILABLE.withNewest(Files.readString(file))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,6 +55,11 @@ public final class ClusterManifest {
     /** Returns a copy with another name. */
     public ClusterManifest named(String name) {
         return with(m -> m.metadata().put("name", name));
+    }
+
+    /** Returns a copy with another version of Elasticsearch. */
+    public ClusterManifest withVersion(String version) {
+        return with(m -> m.spec().put("version", version));
     }
 
     public String name() {

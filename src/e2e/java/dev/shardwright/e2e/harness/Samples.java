@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The files in samples/, with the newest available version of Elasticsearch. */
+/** The files in samples/, with the newest available version of Elasticsearch and the memory that its image needs. */
 public final class Samples {
     private static final Path FOLDER = Path.of("samples");
 
@@ -16,7 +16,7 @@ public final class Samples {
 
     public static String read(String file) {
         try {
-            return AVAILABLE.withNewest(Files.readString(FOLDER.resolve(file)));
+            return NodeMemory.fit(AVAILABLE.withNewest(Files.readString(FOLDER.resolve(file))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
