@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -44,6 +45,7 @@ class C02ManagedTest {
                 fs: {location: %s/c2}
                 """.formatted(SharedFolder.PATH));
         Cluster cluster = namespace.apply(manifest).awaitGreen();
+        ClusterInUse inUse = ClusterInUse.fill(cluster);
         Elastic api = cluster.elastic();
         api.send("PUT", "/logs", "{\"settings\":{\"number_of_replicas\":1,\"refresh_interval\":\"7s\"}}");
         api.index("logs", 20_000);
@@ -58,10 +60,11 @@ class C02ManagedTest {
         resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\nsamples: 20\n");
         resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
         assertThat(resources.get(Snapshot.class, "good").getStatus().documents())
-                .isEqualTo(25_000);
+                .isGreaterThanOrEqualTo(25_000 + 2 * ClusterInUse.DOCUMENTS);
 
         api.send("DELETE", "/logs,orders", null);
-        resources.apply("Restore", "back", "snapshotRef: {name: good}\nverification: CountsAndSamples\n");
+        String both = "snapshotRef: {name: good}\nindices: [logs, orders]\n";
+        resources.apply("Restore", "back", both + "verification: CountsAndSamples\n");
         resources.await(Restore.class, "back", "Succeeded", "True", "Verified", SOON);
         RestoreStatus status = resources.get(Restore.class, "back").getStatus();
         assertThat(status.verification().documents()).isEqualTo(25_000);
@@ -69,7 +72,7 @@ class C02ManagedTest {
         assertThat(api.count("logs")).isEqualTo(20_000);
         assertThat(settings(api, "logs")).isEqualTo("1 7s");
 
-        resources.apply("Restore", "conflict", "snapshotRef: {name: good}\n");
+        resources.apply("Restore", "conflict", both);
         Condition conflict = resources.await(Restore.class, "conflict", "Succeeded", "False", "IndexConflict", SOON);
         assertThat(conflict.getMessage()).contains("logs, orders", "spec.rename", "spec.conflict: Overwrite");
 
@@ -87,6 +90,7 @@ class C02ManagedTest {
         assertThat(api.count("orders")).isEqualTo(5_000);
 
         tampered(resources, operator, api);
+        inUse.verify();
         resources.delete(Restore.class, "tampered", QUICKLY);
         resources.delete(Snapshot.class, "good", QUICKLY);
         resources.delete(SnapshotRepository.class, "backups", QUICKLY);

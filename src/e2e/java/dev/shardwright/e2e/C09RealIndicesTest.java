@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -42,7 +44,9 @@ class C09RealIndicesTest {
         resources = new Resources(namespace);
         ClusterManifest hot = folder.mountedBy(ClusterManifest.load("single").named("es"))
                 .with(m -> m.spec().withObject("/config").put("node.attr.temp", "hot"));
-        api = namespace.apply(hot).awaitGreen().elastic();
+        Cluster cluster = namespace.apply(hot).awaitGreen();
+        ClusterInUse.fill(cluster);
+        api = cluster.elastic();
         repository("backups", "es", false);
     }
 

@@ -37,6 +37,11 @@ final class Changes {
         return manifest.putInPool(pool, "config", "{indices.recovery.max_bytes_per_sec: 80mb}");
     }
 
+    /** Asks for a rolling restart. */
+    static ClusterManifest restarted(ClusterManifest manifest) {
+        return manifest.put("/update/restartTrigger", "once");
+    }
+
     /** Renames a pool, which replaces all of its nodes. */
     static ClusterManifest renamed(ClusterManifest manifest, String pool, String name) {
         return manifest.with(m -> m.pool(pool).put("name", name));

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -44,7 +46,9 @@ class E10RestoreTest {
                 fs: {location: %s/e10}
                 settings: {max_restore_bytes_per_sec: 20kb}
                 """.formatted(SharedFolder.PATH));
-        Elastic api = namespace.apply(manifest).awaitGreen().elastic();
+        Cluster cluster = namespace.apply(manifest).awaitGreen();
+        ClusterInUse.fill(cluster);
+        Elastic api = cluster.elastic();
         api.index("logs", 20_000);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
 

@@ -10,17 +10,22 @@ public final class ChangeMonitor implements AutoCloseable {
     private static final int FIRST_DOCUMENTS = 50;
     private static final Duration SOON = Duration.ofMinutes(1);
 
+    private final ClusterInUse inUse;
     private final Writer writer;
     private final StatePoller poller;
 
-    private ChangeMonitor(Writer writer, StatePoller poller) {
+    private ChangeMonitor(ClusterInUse inUse, Writer writer, StatePoller poller) {
+        this.inUse = inUse;
         this.writer = writer;
         this.poller = poller;
     }
 
-    /** Creates the indices and starts monitoring. Returns when the first documents are acknowledged. */
+    /**
+     * Creates these indices and those of a cluster in use, and starts monitoring. Returns when the first documents are
+     * acknowledged.
+     */
     public static ChangeMonitor of(Cluster cluster, WrittenIndex... indices) {
-        ChangeMonitor monitor = new ChangeMonitor(Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
+        ChangeMonitor monitor = new ChangeMonitor(ClusterInUse.fill(cluster), Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
         try {
             monitor.awaitDocuments(FIRST_DOCUMENTS);
             return monitor;
@@ -57,6 +62,7 @@ public final class ChangeMonitor implements AutoCloseable {
         figures.record(
                 change + "-longest-write-gap-seconds", writer.longestWait().toMillis() / 1000.0);
         assertThat(missing).as("acknowledged documents that are lost").isEmpty();
+        inUse.verify();
         return poller.history().oneUuid();
     }
 

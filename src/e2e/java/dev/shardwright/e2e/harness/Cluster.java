@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -187,6 +188,16 @@ public final class Cluster {
     /** A client that keeps connections open. Use it in one thread, for many requests that the caller retries. */
     Elastic keptOpen() {
         return Elastic.keptOpen(this);
+    }
+
+    /** Logs in as this user, and returns the type of the realm that knows the user. */
+    public String logIn(String user, String password) {
+        String authority = namespace.secret(Names.httpCertificates(name), "ca.crt");
+        try (Elastic api = Elastic.of(this::pods, () -> new PodHttp(namespace, user, password, authority))) {
+            return api.get("/_security/_authenticate")
+                    .at("/authentication_realm/type")
+                    .asText();
+        }
     }
 
     public void deletePod(String pod) {

@@ -68,7 +68,11 @@ public final class Elastic implements AutoCloseable {
 
     /** The response of this specific node. */
     public JsonNode get(String pod, String path) {
-        return json(http().send(pod, "GET", path, null));
+        return send(pod, "GET", path, null);
+    }
+
+    JsonNode send(String pod, String method, String path, String body) {
+        return json(http().send(pod, method, path, body));
     }
 
     /** The cluster UUIDs that the nodes report: exactly one in a healthy cluster. Every node must answer. */

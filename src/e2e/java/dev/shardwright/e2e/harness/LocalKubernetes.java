@@ -70,6 +70,11 @@ public final class LocalKubernetes {
         }
     }
 
+    /** Provides a version of Elasticsearch beside those of the run. Skips the test if it cannot be downloaded. */
+    public static void provideElasticsearch(String version) {
+        provide("elasticsearch", version, "--optional");
+    }
+
     /** Builds an image of dev/images if necessary, and loads it onto the nodes that do not have it. */
     static synchronized void load(String... image) {
         Assumptions.assumeTrue(
@@ -77,7 +82,10 @@ public final class LocalKubernetes {
                 "needs an image that dev/images builds only on Debian and Ubuntu, as root");
         List<String> command = new ArrayList<>(List.of("dev/images/build"));
         command.addAll(List.of(image));
-        cluster("load", Command.run(command).lines().toList().getLast());
+        Optional<String> archive =
+                Command.run(command).lines().filter(line -> line.startsWith("/")).reduce((first, last) -> last);
+        Assumptions.assumeTrue(archive.isPresent(), () -> "cannot download " + image[0] + " " + image[1]);
+        cluster("load", archive.orElseThrow());
     }
 
     /** The jar from which the operator's image was built. */

@@ -1,0 +1,149 @@
+package dev.shardwright.e2e.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Gives a cluster the indices that it has after a year with the official image. Every index has a replica if there is
+ * a node for one, so that clusters of all sizes stay green.
+ */
+public final class ClusterInUse {
+    /** A data stream with a backing index that ILM has shrunk. */
+    public static final String STREAM = "events";
+
+    public static final String SHRUNK = "shrink-ab12-events";
+    public static final String CLOSED = "archive-2025";
+    public static final String HIDDEN = "history";
+
+    /** The data streams that the official image creates by itself. */
+    public static final List<String> OWN_STREAMS = List.of(".logs-deprecation.elasticsearch-default", "ilm-history-7");
+
+    /** The number of documents in each index. */
+    public static final int DOCUMENTS = 5;
+
+    private static final String COPIES = "\"index.auto_expand_replicas\": \"0-1\"";
+    private static final String TIMESTAMP = "\"mappings\": {\"properties\": {\"@timestamp\": {\"type\": \"date\"}}}";
+    private static final Duration SOON = Duration.ofMinutes(3);
+
+    private final Elastic api;
+
+    private ClusterInUse(Elastic api) {
+        this.api = api;
+    }
+
+    /** Shrunk, hidden, closed and system indices, and data streams. A second call changes nothing. */
+    public static ClusterInUse fill(Cluster cluster) {
+        ClusterInUse used = new ClusterInUse(cluster.elastic());
+        if (!used.indices().has(CLOSED)) {
+            used.systemIndices();
+            OWN_STREAMS.forEach(name -> used.stream(name, true));
+            used.stream(STREAM, false);
+            used.shrinkIntoStream();
+            used.index(HIDDEN, "{\"settings\": {\"index.hidden\": true, %s}, \"aliases\": {\"past\": {}}}");
+            used.index(CLOSED, "{\"settings\": {%s}, \"aliases\": {\"archive\": {}}}");
+            used.awaitCopies();
+            used.api.send("POST", "/" + CLOSED + "/_close", null);
+            used.awaitCopies();
+        }
+        return used;
+    }
+
+    /** Only data streams, as in a cluster for logs. */
+    public static void fillWithStreams(Cluster cluster) {
+        ClusterInUse used = new ClusterInUse(cluster.elastic());
+        OWN_STREAMS.forEach(name -> used.stream(name, true));
+        used.stream(STREAM, false);
+        used.awaitCopies();
+    }
+
+    /** Asserts that all indices are there with their documents, aliases and states. */
+    public void verify() {
+        JsonNode indices = indices();
+        assertThat(indices.fieldNames()).toIterable().contains(".geoip_databases", ".security-7", SHRUNK);
+        assertThat(api.count(STREAM)).as("documents of the data stream").isEqualTo(2 * DOCUMENTS);
+        assertThat(api.count("past")).as("documents of the hidden index").isEqualTo(DOCUMENTS);
+        // The official image adds documents of its own to these.
+        OWN_STREAMS.forEach(name -> assertThat(api.count(name)).as(name).isGreaterThanOrEqualTo(DOCUMENTS));
+        assertThat(api.get("/_security/role/shop").has("shop")).as("the role").isTrue();
+        assertThat(indices.path(CLOSED).path("state").asText()).isEqualTo("close");
+        api.send("POST", "/" + CLOSED + "/_open", null);
+        awaitCopies();
+        assertThat(api.count("archive")).as("documents of the closed index").isEqualTo(DOCUMENTS);
+        api.send("POST", "/" + CLOSED + "/_close", null);
+        awaitCopies();
+    }
+
+    private JsonNode indices() {
+        return api.get("/_cluster/state/metadata?filter_path=metadata.indices.*.state")
+                .at("/metadata/indices");
+    }
+
+    private void systemIndices() {
+        api.send("PUT", "/_security/role/shop", "{\"cluster\": [\"monitor\"]}");
+        if (api.get("/_cat/plugins?format=json").toString().contains("shardwright-test-modules")) {
+            api.send("PUT", "/_test/geoip", null);
+        } else {
+            // The official image downloads its databases into this index.
+            api.send("PUT", "/_ingest/pipeline/places", "{\"processors\": [{\"geoip\": {\"field\": \"ip\"}}]}");
+            Waiting.until("the geoip databases", SOON, () -> "", () -> indices().has(".geoip_databases"));
+        }
+    }
+
+    private void stream(String name, boolean hidden) {
+        // The official image has templates for its own streams, with a lower priority.
+        api.send("PUT", "/_index_template/in-use-" + name, """
+                {"index_patterns": ["%s"], "priority": 4711, "data_stream": {"hidden": %s}, "template": {"settings": {%s}}}
+                """.formatted(name, hidden, COPIES));
+        write(name);
+    }
+
+    private void index(String name, String definition) {
+        api.send("PUT", "/" + name, definition.formatted(COPIES));
+        write(name);
+    }
+
+    private void write(String target) {
+        String documents = IntStream.range(0, DOCUMENTS)
+                .mapToObj(i -> "{\"create\":{}}\n{\"@timestamp\":\"2026-01-01T00:00:00Z\",\"n\":" + i + "}\n")
+                .collect(Collectors.joining());
+        JsonNode answer = api.send("POST", "/" + target + "/_bulk?refresh=true", documents);
+        assertThat(answer.path("errors").asBoolean(true)).as(answer.toString()).isFalse();
+    }
+
+    /** The steps of ILM, which leave a setting with the value null in the new index. */
+    private void shrinkIntoStream() {
+        String node = api.get("/" + STREAM + "/_search_shards")
+                .at("/shards/0")
+                .findValues("node")
+                .stream()
+                .filter(JsonNode::isTextual)
+                .findFirst()
+                .orElseThrow()
+                .asText();
+        api.send("PUT", "/unshrunk", """
+                {"settings": {"number_of_shards": 2, "number_of_replicas": 0, "index.routing.allocation.require._id": "%s"}, %s}
+                """.formatted(node, TIMESTAMP));
+        write("unshrunk");
+        api.send("PUT", "/unshrunk/_settings", "{\"index.blocks.write\": true}");
+        api.send("POST", "/unshrunk/_shrink/" + SHRUNK, """
+                {"settings": {"number_of_shards": 1, "index.routing.allocation.require._id": null, %s}}
+                """.formatted(COPIES));
+        awaitCopies();
+        api.send("POST", "/_data_stream/_modify", """
+                {"actions": [{"add_backing_index": {"data_stream": "%s", "index": "%s"}}]}
+                """.formatted(STREAM, SHRUNK));
+        api.send("DELETE", "/unshrunk", null);
+    }
+
+    private void awaitCopies() {
+        String health = "/_cluster/health?wait_for_status=green&wait_for_no_initializing_shards=true&timeout=3s";
+        Waiting.until("every copy of the indices in use", SOON, () -> "", () -> !api.get(health)
+                .path("timed_out")
+                .asBoolean(true));
+    }
+}

@@ -1,0 +1,28 @@
+package dev.shardwright.e2e.harness;
+
+import java.util.List;
+
+/** The node shutdown API, as an administrator uses it. Requests go to one node, also if its pod is not ready. */
+public record ShutdownRecords(Elastic api, String node) {
+    public static ShutdownRecords of(Cluster cluster) {
+        return new ShutdownRecords(cluster.elastic(), Pods.name(cluster.pods().getFirst()));
+    }
+
+    /** The reasons of the records of all nodes. */
+    public List<String> reasons() {
+        return api.get(node, "/_nodes/shutdown").path("nodes").findValuesAsText("reason");
+    }
+
+    public void registerRestart(String reason) {
+        api.send(node, "PUT", path(), "{\"type\": \"restart\", \"reason\": \"" + reason + "\"}");
+    }
+
+    public void remove() {
+        api.send(node, "DELETE", path(), null);
+    }
+
+    private String path() {
+        String id = api.get(node, "/_nodes/_local/os").path("nodes").fieldNames().next();
+        return "/_nodes/" + id + "/shutdown";
+    }
+}
