@@ -1,5 +1,5 @@
 # Publishes a release when a tag such as v0.1.0 is pushed: an image for two processors, the Helm chart, and the files of dev/release.
-# dev/release was run. The other steps need GitHub and have never run: try them in a fork before the first release.
+# This workflow needs GitHub and has never run: try it in a fork before the first release.
 name: Release
 
 on:
@@ -8,12 +8,38 @@ on:
 
 permissions: {}
 
+# Naming the shell turns on pipefail.
+defaults:
+  run:
+    shell: bash
+
 env:
-  IMAGE: ghcr.io/${{ github.repository }}
+  TAG: ${{ github.ref_name }}
 
 jobs:
+  versions:
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+    outputs:
+      image: ${{ steps.name.outputs.image }}
+    steps:
+      - uses: actions/checkout@v5
+      - run: dev/release --check "$TAG"
+      # The name of an owner can have capital letters, and that of an image cannot.
+      - name: Name the image
+        id: name
+        run: echo "image=ghcr.io/$GITHUB_REPOSITORY" | tr '[:upper:]' '[:lower:]' >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: versions
+    permissions:
+      contents: read
+    uses: ./.github/workflows/test.yml
+
   # Each image is built on its own processor, because the build runs the operator once for its class cache.
   image:
+    needs: [versions, test]
     strategy:
       matrix:
         include:
@@ -23,23 +49,25 @@ jobs:
     permissions:
       contents: read
       packages: write
+    env:
+      IMAGE: ${{ needs.versions.outputs.image }}:${{ github.ref_name }}-${{ matrix.arch }}
     steps:
       - uses: actions/checkout@v5
-      - uses: docker/setup-buildx-action@v3
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: docker build --provenance=false --tag "$IMAGE" .
+      - run: dev/images/operator/check "$IMAGE"
       - uses: docker/login-action@v3
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ github.token }}
-      - uses: docker/build-push-action@v6
-        with:
-          context: .
-          tags: ${{ env.IMAGE }}:${{ github.ref_name }}-${{ matrix.arch }}
-          push: true
-          provenance: false
+      - run: docker push "$IMAGE"
 
   release:
-    needs: image
+    needs: [versions, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -47,7 +75,7 @@ jobs:
       id-token: write
       attestations: write
     env:
-      TAG: ${{ github.ref_name }}
+      IMAGE: ${{ needs.versions.outputs.image }}
       GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/checkout@v5
@@ -74,7 +102,8 @@ jobs:
         id: chart
         run: |
           helm push target/release/shardwright-*.tgz "oci://${IMAGE%/*}/charts" 2>&1 | tee push.log
-          echo "digest=$(sed -n 's/^Digest: //p' push.log)" >>"$GITHUB_OUTPUT"
+          digest=$(sed -n 's/^Digest: //p' push.log)
+          echo "digest=${digest:?helm push printed no digest}" >>"$GITHUB_OUTPUT"
 
       # Keyless: the signatures name this workflow. To verify them: docs/helm.md#verify-a-release
       - name: Sign the image, the chart and the checksums

@@ -1,0 +1,122 @@
+package dev.shardwright.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.scripts.ScriptRunner.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** dev/release, in a copy of the files that it reads, with stand-ins for the programs that it calls. */
+class ReleaseTest {
+    private static final String POM = "pom.xml";
+    private static final String BASE = "deploy/base/kustomization.yaml";
+    private static final String CHART = "deploy/chart/Chart.yaml";
+    private static final String ARGO = "samples/argocd/applications.yaml";
+
+    @TempDir
+    Path work;
+
+    private ScriptRunner runner;
+
+    @BeforeEach
+    void copyAndSetTheVersion() throws IOException {
+        for (String file : List.of(
+                "dev/release",
+                "dev/require-linux",
+                "dev/versions",
+                "deploy/plugin/kubectl-shardwright",
+                POM,
+                BASE,
+                CHART,
+                ARGO)) {
+            Files.createDirectories(work.resolve(file).getParent());
+            Files.copy(Path.of(file), work.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        edit(POM, "<version>.*</version>", "<version>7.8.9</version>");
+        edit(BASE, "newTag: .*", "newTag: 7.8.9");
+        edit(CHART, "(?m)^version: .*", "version: 7.8.9");
+        edit(CHART, "appVersion: .*", "appVersion: 7.8.9");
+        edit(ARGO, "targetRevision: v.*", "targetRevision: v7.8.9");
+
+        runner = new ScriptRunner(work);
+        runner.script("dev/jdk", "echo /jdk");
+        runner.script("dev/maven", "echo libraries >target/release/shardwright.cdx.json");
+        runner.script("bin/kubectl", "echo manifests");
+        runner.script("helm", "echo chart >\"$4/shardwright-7.8.9.tgz\"");
+        runner.script("dev/cluster", "if [ \"$1\" = bin ]; then echo \"$PWD/bin\"; else ln -s ../helm \"bin/$3\"; fi");
+    }
+
+    @Test
+    void createsTheFilesWithTheirChecksums() throws IOException, InterruptedException {
+        assertThat(release("v7.8.9").code()).isZero();
+
+        assertThat(Files.readAllLines(work.resolve("target/release/checksums.txt")))
+                .map(line -> line.replaceFirst("^[0-9a-f]{64}  ", ""))
+                .containsExactlyInAnyOrder(
+                        "install.yaml", "kubectl-shardwright.tar.gz", "shardwright-7.8.9.tgz", "shardwright.cdx.json");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        POM + ", <version>7.8.9</version>, <version>7.8.9-SNAPSHOT</version>",
+        BASE + ", newTag: 7.8.9, newTag: 7.8.90",
+        BASE + ", newTag: 7.8.9, newTag: 7x8x9",
+        CHART + ", version: 7.8.9, version: 7.8.8",
+        CHART + ", appVersion: 7.8.9, appVersion: 7.8.8",
+        ARGO + ", targetRevision: v7.8.9, targetRevision: v7.8.8"
+    })
+    void anotherVersionInAFileStopsIt(String file, String right, String wrong)
+            throws IOException, InterruptedException {
+        edit(file, right, wrong);
+
+        Result result = release("v7.8.9");
+
+        assertThat(result.messages()).containsExactly(file + " must contain: " + right);
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(work.resolve("target")).doesNotExist();
+    }
+
+    @Test
+    void versionOfALibraryDoesNotCount() throws IOException, InterruptedException {
+        edit(POM, "<version>7.8.9</version>", "<version>7.8.8</version>\n      <version>7.8.9</version>");
+
+        assertThat(release("v7.8.9").messages()).containsExactly("pom.xml must contain: <version>7.8.9</version>");
+    }
+
+    @Test
+    void checkNamesAllPlacesAndBuildsNothing() throws IOException, InterruptedException {
+        assertThat(release("--check", "v7.8.9")).isEqualTo(new Result(0, ""));
+
+        Result other = release("--check", "v8.0.0");
+
+        assertThat(other.messages()).hasSize(5).allMatch(line -> line.contains("8.0.0"));
+        assertThat(other.code()).isEqualTo(1);
+        assertThat(work.resolve("target")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "v7.8", "v7.8.9+build", "--help"})
+    void versionMustBeValidForImagesAndCharts(String version) throws IOException, InterruptedException {
+        Result result = release(version);
+
+        assertThat(result.output()).startsWith("usage: dev/release");
+        assertThat(result.code()).isEqualTo(2);
+    }
+
+    private Result release(String... arguments) throws IOException, InterruptedException {
+        return runner.run("/bin/bash", "-c", "bash '" + work + "/dev/release' " + String.join(" ", arguments));
+    }
+
+    private void edit(String file, String regex, String replacement) throws IOException {
+        Files.writeString(
+                work.resolve(file), Files.readString(work.resolve(file)).replaceFirst(regex, replacement));
+    }
+}
