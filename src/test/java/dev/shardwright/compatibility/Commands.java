@@ -1,0 +1,84 @@
+package dev.shardwright.compatibility;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.shardwright.command.PlanCommand;
+import dev.shardwright.operator.Main;
+import dev.shardwright.scripts.ScriptRunner;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The commands and flags of the jar and of the kubectl plugin. A flag counts if the help names it and the program accepts it. */
+final class Commands {
+    private static final String PLUGIN = "deploy/plugin/kubectl-shardwright";
+    private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][a-z-]*)";
+
+    private final ScriptRunner runner;
+
+    Commands(Path work) {
+        runner = new ScriptRunner(work);
+    }
+
+    void addTo(Inventory names) throws IOException, InterruptedException {
+        for (String command : find("'(\\w+) --help'", jar("no-such-command").output())) {
+            if (jar(command, "--help").code() == 0) {
+                names.add("commands of the jar", command);
+            }
+        }
+        for (String flag : find(FLAG, plan("--help"))) {
+            // The answer to an unknown flag has the same words for every flag.
+            if (!plan(flag).equals(plan("--no-such-flag").replace("--no-such-flag", flag))) {
+                names.add("flags of plan", flag);
+            }
+        }
+
+        String script = Files.readString(Path.of(PLUGIN));
+        for (String line : find("(?m)^([a-z |-]+)\\) \"\\$\\{words\\[@]}\"", script)) {
+            find("([a-z-]+)", line).stream()
+                    .filter(command -> script.contains("\n" + command + "() {"))
+                    .forEach(command -> names.add("commands of the plugin", command));
+        }
+        names.add("kinds of the plugin", find("(?m)^ +(\\w+)/\\* \\| ", script));
+        for (String flag : find(FLAG, runner.run(PLUGIN, "help").output() + " -h --help")) {
+            // The first "help" is the value of a flag that needs one.
+            if (runner.run(PLUGIN, flag, "help", "help").code() == 0) {
+                names.add("flags of the plugin", flag);
+            }
+        }
+    }
+
+    private ScriptRunner.Result jar(String command, String... flags) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                command));
+        line.addAll(List.of(flags));
+        return runner.run(line.toArray(String[]::new));
+    }
+
+    private static String plan(String flag) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        try (PrintStream both = new PrintStream(output, true, UTF_8)) {
+            PlanCommand.run(List.of(flag), both, both);
+        }
+        return output.toString(UTF_8);
+    }
+
+    private static List<String> find(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.shardwright.compatibility;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.cluster.autoscaling.ScaleReason;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.NodeRule;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The words in statuses and events that no CRD lists: types of conditions, reasons, and the rules and states of the plan. */
+final class StatusWords {
+    private StatusWords() {}
+
+    static void addTo(Inventory names) throws IOException, ReflectiveOperationException {
+        names.add("conditions ElasticCluster", of(ConditionType.values()));
+        names.add("conditions SnapshotRepository", constant("snapshot.repository.RepositoryReport", "READY"));
+        names.add("conditions SnapshotSchedule", constant("snapshot.schedule.ScheduleReport", "READY"));
+        // This one has no constant.
+        CompiledTexts.ofClasses(Path.of("target/classes/dev/shardwright/snapshot/schedule")).stream()
+                .filter(texts -> texts.contains("Protected"))
+                .forEach(texts -> names.add("conditions SnapshotSchedule", "Protected"));
+        names.add("conditions Snapshot", constant("snapshot.backup.SnapshotReport", "SUCCEEDED"));
+        names.add("conditions Snapshot", constant("snapshot.schedule.Run", "EXPIRED"));
+        names.add("conditions Restore", constant("snapshot.restore.RestoreReport", "SUCCEEDED"));
+        for (String name : List.of("SUCCEEDED", "COPIED", "SOURCE_WRITABLE")) {
+            names.add("conditions Migration", constant("snapshot.migration.MigrationReport", name));
+        }
+        names.add("conditions IndexLifecycle", constant("lifecycle.LifecycleReport", "READY"));
+
+        for (ConditionType type : ConditionType.values()) {
+            Stream.of(ConditionReason.values())
+                    .filter(reason -> reason.isOf(type))
+                    .forEach(reason -> names.add("reasons ElasticCluster " + type, reason.name()));
+        }
+        for (SnapshotReason.Of of : SnapshotReason.Of.values()) {
+            Stream.of(SnapshotReason.values())
+                    .filter(reason -> reason.text(of).isPresent())
+                    .forEach(reason -> names.add("reasons " + of, reason.name()));
+        }
+        names.add("reasons Kibana", of(KibanaReason.values()));
+        names.add("reasons IndexLifecycle", of(LifecycleReason.values()));
+        names.add("status.autoscaling[].reason", of(ScaleReason.values()));
+        names.add("status.plan[].blockedBy", of(NodeRule.values()));
+        names.add("status.plan[].state", of(NodeCondition.State.values()));
+    }
+
+    private static List<String> of(Enum<?>[] constants) {
+        return Stream.of(constants).map(Enum::name).toList();
+    }
+
+    /** These classes are not public. */
+    private static String constant(String className, String name) throws ReflectiveOperationException {
+        Field field = Class.forName("dev.shardwright." + className).getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(null).toString();
+    }
+}
