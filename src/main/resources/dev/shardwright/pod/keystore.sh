@@ -13,6 +13,12 @@ mark=$config/.keystore-changed-at
 # One that is late must not take back what a later one has brought.
 [ "$(cat "$mark" 2>/dev/null || echo 0)" -le "$2" ] || { echo "there is a later change" >&2; exit 1; }
 
+# Version 7 does not start with the keys of a repository type whose plugin is not installed.
+lacks_plugin() {
+  [[ $1 =~ ^(s3|gcs|azure)[.]client[.] ]] && compgen -G "$home/lib/elasticsearch-7.*.jar" >/dev/null &&
+    ! grep -qsE "^name *= *repository-${BASH_REMATCH[1]}[[:space:]]*\$" "$home"/{plugins,modules}/*/plugin-descriptor.properties
+}
+
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work"/config "$work"/entries
@@ -20,6 +26,7 @@ pairs=()
 ended=no
 while read -r name value; do
   if [ "$name" = end ]; then ended=yes; break; fi
+  if lacks_plugin "$name"; then continue; fi
   printf '%s' "$value" | base64 -d >"$work"/entries/"$name"
   pairs+=("$name" "$work"/entries/"$name")
 done

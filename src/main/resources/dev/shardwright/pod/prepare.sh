@@ -76,6 +76,11 @@ X
 fi
 
 install -m 0640 "$revision"/elasticsearch.yml "$config"/elasticsearch.yml
+# A node does not start with two native realms, or with two realms of one name. envFrom can have such a realm.
+if [ -f "$revision"/native-realm.yml ] &&
+  ! grep -qiE '^[^=]*xpack[._]security[._]authc[._]realms[._](native[._]|[^=]*default_+native)' <<<"$(env)"; then
+  cat "$revision"/native-realm.yml >>"$config"/elasticsearch.yml
+fi
 mkdir -p "$config"/jvm.options.d
 install -m 0640 "$revision"/heap.options "$config"/jvm.options.d/heap.options
 for file in users users_roles roles.yml; do

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Ready = this node knows a master. For versions without a readiness port.
+# Ready = this node knows a master. For versions without a reliable readiness port.
 set -euo pipefail
 scheme=$(cat /mnt/shardwright/revision/scheme)
 # The request never leaves the pod, so the certificate's name is not checked; the password stays out of the command line.

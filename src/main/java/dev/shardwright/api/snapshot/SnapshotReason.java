@@ -101,7 +101,8 @@ public enum SnapshotReason implements Reason {
             Repository,
             "False",
             "the nodes do not support this type of repository",
-            "install the plugin for this type on every node"),
+            "install the plugin for this type on every node. For an ElasticCluster of version 7.17, add repository-s3,"
+                    + " repository-gcs or repository-azure to spec.plugins"),
     UnknownClient(
             Repository,
             "False",
@@ -485,6 +486,13 @@ public enum SnapshotReason implements Reason {
             "False",
             "the cluster cannot read an index, because an old version created it",
             "reindex it, and take a new snapshot"),
+    PodsWouldBecomeUnready(
+            Restore,
+            "False",
+            "after a restore of the global state, this version of Elasticsearch closes the port that the pods use as"
+                    + " their readiness probe. Nothing was changed",
+            "change `spec.update.restartTrigger` of the ElasticCluster, wait until all pods are replaced, and create a"
+                    + " new Restore"),
     NoMatchingNode(
             Restore,
             "False or Unknown",

@@ -121,7 +121,7 @@ public final class OwnedSettings {
         owned.put(
                 "discovery.seed_hosts",
                 Names.nodesService(name) + "." + cluster.getMetadata().getNamespace() + ".svc");
-        if (ReadinessProbe.hasPort(spec.version())) {
+        if (ReadinessPort.exists(spec.version())) {
             owned.put("readiness.port", Names.READINESS_PORT);
         }
         if (spec.kernel().maxMapCount().mode() == MaxMapCount.Mode.DisableMmap) {

@@ -27,6 +27,9 @@ public final class PodFiles {
     private static final String PREPARE = PodScript.read("prepare.sh");
     private static final String PLUGINS = PodScript.read("install-plugins.sh");
     private static final String READY = PodScript.read("ready.sh");
+    private static final String STOP = PodScript.read(StopHook.SCRIPT);
+    private static final String CHECK_KEYSTORE = PodScript.read(KeystoreCheck.SCRIPT);
+    private static final String OPERATOR_USERS = PodScript.read(OperatorUsers.SCRIPT);
 
     private PodFiles() {}
 
@@ -39,10 +42,20 @@ public final class PodFiles {
         if (!cluster.getSpec().plugins().isEmpty()) {
             files.put("install-plugins.sh", PLUGINS);
         }
-        if (!ReadinessProbe.hasPort(cluster.getSpec().version())) {
+        if (ReadinessProbe.usesScript(cluster.getSpec().version())) {
             files.put("ready.sh", READY);
             files.put("scheme", cluster.getSpec().http().tls().enabled() ? "https" : "http");
         }
+        if (StopHook.isNeeded(cluster.getSpec().version())) {
+            files.put(StopHook.SCRIPT, STOP);
+        }
+        if (KeystoreCheck.repositoriesArePlugins(cluster.getSpec().version())) {
+            files.put(KeystoreCheck.SCRIPT, CHECK_KEYSTORE);
+        }
+        if (OperatorUsers.isNeeded(cluster, pool)) {
+            files.put(OperatorUsers.SCRIPT, OPERATOR_USERS);
+        }
+        NativeRealm.settings(cluster, pool).ifPresent(settings -> files.put("native-realm.yml", settings));
         return files;
     }
 

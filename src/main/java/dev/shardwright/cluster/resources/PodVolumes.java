@@ -50,7 +50,7 @@ final class PodVolumes {
             v.volumes.add(configMap("zones", Names.zones(name), false));
             v.prepare.add(mount("zones", PodPaths.ZONES, true));
         }
-        if (!ReadinessProbe.hasPort(cluster.getSpec().version())) {
+        if (ReadinessProbe.usesScript(cluster.getSpec().version())) {
             v.secret("probe-user", Names.probeUser(name), PodPaths.PROBE_USER);
         }
         if (secureSettings) {

@@ -1,30 +1,36 @@
 package dev.shardwright.cluster.resources;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import static dev.shardwright.cluster.resources.ProtectedPodFields.each;
+
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import java.util.Optional;
 
 /** The readiness probe: a node is ready when it has joined a cluster with a master. */
-final class ReadinessProbe {
+public final class ReadinessProbe {
     private static final int PERIOD_SECONDS = 3;
 
     private ReadinessProbe() {}
 
-    /** Whether a version opens a readiness port when it has joined (8.2 and newer). */
-    static boolean hasPort(String version) {
-        return ElasticVersion.parse(version).map(v -> v.atLeast(8, 2)).orElse(true);
+    /** Whether new pods of a version are probed with ready.sh, which needs the probe user. */
+    public static boolean usesScript(String version) {
+        return !ReadinessPort.isReliable(version);
     }
 
-    /** The readiness probe of a version: the readiness port or, in older versions, a request for the master. */
+    /** The readiness probe of a version: the readiness port if it is reliable, or else a request for the master. */
     static Probe probe(String version) {
         ProbeBuilder probe = new ProbeBuilder()
                 .withPeriodSeconds(PERIOD_SECONDS)
                 .withSuccessThreshold(1)
                 .withFailureThreshold(3)
-                .withTimeoutSeconds(hasPort(version) ? 1 : 5);
-        if (hasPort(version)) {
+                .withTimeoutSeconds(usesScript(version) ? 5 : 1);
+        if (!usesScript(version)) {
             return probe.withNewTcpSocket()
                     .withPort(new IntOrString(Names.READINESS_PORT))
                     .endTcpSocket()
@@ -34,5 +40,35 @@ final class ReadinessProbe {
                 .withCommand("bash", PodPaths.REVISION + "/ready.sh")
                 .endExec()
                 .build();
+    }
+
+    /** Whether a pod is ready only while its readiness port is open. A command that has the number counts too. */
+    public static boolean needsPort(PodSpec pod) {
+        return of(pod).filter(probe -> connectsToPort(probe) || namesPort(probe))
+                .isPresent();
+    }
+
+    /** Whether a pod never becomes ready, because the kubelet probes a port that listens only inside the pod. */
+    public static boolean neverSucceeds(Pod pod) {
+        return of(pod.getSpec()).filter(ReadinessProbe::connectsToPort).isPresent()
+                && Labels.annotation(pod, Labels.VERSION)
+                        .filter(ReadinessPort::listensOnlyOnLoopback)
+                        .isPresent();
+    }
+
+    private static Optional<Probe> of(PodSpec pod) {
+        return Optional.ofNullable(pod).flatMap(ElasticsearchContainer::in).map(Container::getReadinessProbe);
+    }
+
+    private static boolean connectsToPort(Probe probe) {
+        return probe.getTcpSocket() != null
+                && new IntOrString(Names.READINESS_PORT)
+                        .equals(probe.getTcpSocket().getPort());
+    }
+
+    private static boolean namesPort(Probe probe) {
+        return probe.getExec() != null
+                && each(probe.getExec().getCommand())
+                        .anyMatch(part -> part.contains(String.valueOf(Names.READINESS_PORT)));
     }
 }

@@ -45,10 +45,19 @@ public record Revision(String hash, PodTemplateSpec template) {
             ElasticCluster cluster, NodePool pool, String hash, boolean secureSettings, String registry) {
         PodTemplateSpec own = PodTemplate.of(cluster, pool, cluster.getSpec().image(registry), hash, secureSettings);
         boolean zones = cluster.getSpec().placement().zoneKey() != null;
-        return pool.podTemplate().isEmpty()
+        PodTemplateSpec template = pool.podTemplate().isEmpty()
                 ? own
                 : ProtectedPodFields.keep(
                         own, UserContainers.complete(own, TemplateOverlay.merge(own, pool.podTemplate())), zones);
+        // These parts depend on what the podTemplate has changed.
+        String version = cluster.getSpec().version();
+        if (secureSettings && KeystoreCheck.repositoriesArePlugins(version)) {
+            template = KeystoreCheck.addTo(template);
+        }
+        if (OperatorUsers.isNeeded(cluster, pool)) {
+            template = OperatorUsers.addTo(template);
+        }
+        return StopHook.isNeeded(version) ? StopHook.addTo(template) : template;
     }
 
     /** The digests of the revisions for the spec and this generation of secure settings, by pool. */

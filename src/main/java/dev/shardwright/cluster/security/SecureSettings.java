@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -47,6 +48,7 @@ record SecureSettings(
      *
      * @param ofRepositories the entries that repositories need. If the spec has the same entry, the one in the spec is
      *     used
+     * @param running the versions with which nodes run or will be started, in addition to that in the spec
      * @param reload whether the operator may let running nodes reload changes
      */
     static SecureSettings merge(
@@ -54,6 +56,7 @@ record SecureSettings(
             Optional<Secret> stored,
             Function<String, Optional<Secret>> userSecrets,
             Map<String, String> ofRepositories,
+            Set<String> running,
             boolean reload,
             Instant now) {
         Optional<Map<String, String>> before = stored.map(SecureSettings::data);
@@ -88,7 +91,9 @@ record SecureSettings(
                 merged.put(key, corrected);
             });
         }
-        ofRepositories.forEach(
+        RepositoryPlugins plugins = new RepositoryPlugins(
+                cluster.getSpec(), running, before.map(Map::keySet).orElse(Set.of()));
+        plugins.offered(ofRepositories).forEach(
                 (key, value) -> merged.putIfAbsent(key, corrected(value, before.map(entries -> entries.get(key)))));
         boolean unchanged = !problems.isEmpty() || !missing.isEmpty();
         List<Problem> warnings = new ArrayList<>();
@@ -109,6 +114,7 @@ record SecureSettings(
                 && last.content() > 0
                 && before.isPresent()
                 && after.isPresent()
+                && !plugins.needNewPods(after.get().keySet())
                 && ReloadableSettings.coverChange(
                         before.get(), after.get(), cluster.getSpec().version());
         Version version = same ? last : last.next(taken, now);

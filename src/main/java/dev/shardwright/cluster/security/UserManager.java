@@ -3,12 +3,12 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
 import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.cluster.security.FileRealm.InvalidRealmException;
 import dev.shardwright.cluster.security.FileRealm.RealmUser;
 import dev.shardwright.cluster.security.FileRealm.RoleDocument;
 import dev.shardwright.cluster.security.PasswordHash.InvalidPasswordException;
 import dev.shardwright.kubernetes.Conditions;
-import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -91,8 +91,8 @@ final class UserManager {
     Optional<Secret> probe(Set<String> running) {
         String secret = Names.probeUser(name);
         Optional<Secret> stored = existing.apply(secret);
-        boolean wanted = probes(cluster.getSpec().version());
-        boolean used = stored.isPresent() && running.stream().anyMatch(UserManager::probes);
+        boolean wanted = ReadinessProbe.usesScript(cluster.getSpec().version());
+        boolean used = stored.isPresent() && running.stream().anyMatch(ReadinessProbe::usesScript);
         if (!wanted && !used) {
             return Optional.empty();
         }
@@ -107,11 +107,6 @@ final class UserManager {
                         password,
                         "curl",
                         "user = \"" + Credentials.PROBE_USER + ":" + password + "\"\n")));
-    }
-
-    /** Whether the readiness probe of a version sends a request with a password; true if the version is unknown. */
-    private static boolean probes(String version) {
-        return !ElasticVersion.parse(version).map(v -> v.atLeast(8, 2)).orElse(false);
     }
 
     /**

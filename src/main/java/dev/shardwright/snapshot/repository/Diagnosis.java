@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The reason why a repository cannot be used. It is found from the error message of the server.
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param message the node, the error code, and what to do
  */
 record Diagnosis(SnapshotReason reason, String message) {
+    private static final Pattern TYPE_OF_PLUGIN = Pattern.compile("repository type \\[(s3|gcs|azure)]");
 
     /**
      * The texts of the error messages for each reason. A text appears only in messages for its reason. The first reason
@@ -136,15 +139,20 @@ record Diagnosis(SnapshotReason reason, String message) {
                     String code = sign.get().code().map(c -> c + ": ").orElse("");
                     return new Diagnosis(
                             symptom.reason(),
-                            sentence(text(message, code)) + " To fix: "
-                                    + symptom.reason()
-                                            .text(SnapshotReason.Of.Repository)
-                                            .orElseThrow()
-                                            .help());
+                            sentence(text(message, code)) + " To fix: " + help(symptom.reason(), message));
                 }
             }
         }
         return new Diagnosis(SnapshotReason.NotVerified, text(messages.getFirst(), ""));
+    }
+
+    private static String help(SnapshotReason reason, Message message) {
+        Matcher type = TYPE_OF_PLUGIN.matcher(message.text());
+        if (reason == SnapshotReason.MissingPlugin && type.find()) {
+            return "install the plugin repository-" + type.group(1) + " on every node. For an ElasticCluster, add it to"
+                    + " spec.plugins, or use a spec.image that has it";
+        }
+        return reason.text(SnapshotReason.Of.Repository).orElseThrow().help();
     }
 
     /** Whether this is also what happens while nodes do not have the current credentials yet. */

@@ -244,6 +244,16 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     /** Nodes load credentials when they start. Until they have restarted, the storage service sees the earlier ones, or none. */
     private RuntimeException refused(Diagnosis diagnosis) {
+        if (diagnosis.reason() == SnapshotReason.MissingPlugin) {
+            return new FailedException(
+                    diagnosis.reason(),
+                    diagnosis.message()
+                            + references
+                                    .changing(run.resource())
+                                    .map(nodes -> ". If you have just added it, see ElasticCluster "
+                                            + RepositoryReport.cluster(run.resource()) + ": " + nodes)
+                                    .orElse(""));
+        }
         Optional<String> restart = references
                 .changing(run.resource())
                 .filter(nodes -> diagnosis.mayComeFromOldCredentials())

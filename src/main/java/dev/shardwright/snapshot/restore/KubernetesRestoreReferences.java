@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.clusters.DeletedClusters;
@@ -13,16 +14,20 @@ import dev.shardwright.snapshot.reconcile.WorkflowReconciler;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * The objects that Restores refer to, from the caches of the operator. Only ConfigMaps are read from the API server.
+ * The objects that Restores refer to, from the caches of the operator. ConfigMaps, pods and StatefulSets are
+ * read from the API server: the cache of pods does not have their probes.
  */
 final class KubernetesRestoreReferences implements RestoreReferences, WorkflowReconciler.RelatedObjects {
     private final KubernetesClient client;
@@ -83,6 +88,21 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     public boolean isClusterGone(Restore restore, Place place) {
         return cluster(restore, place) instanceof ClusterResolver.Lookup.Missing
                 && gone.isGone(restore.getMetadata().getNamespace(), place.clusterRef());
+    }
+
+    @Override
+    public List<PodTemplateSpec> pods(Restore restore, Place place) {
+        if (place.clusterRef() == null) {
+            return List.of();
+        }
+        String namespace = restore.getMetadata().getNamespace();
+        Map<String, String> labels = Labels.selector(place.clusterRef().name());
+        return Stream.concat(
+                        client.pods().inNamespace(namespace).withLabels(labels).withLabel(Labels.POOL).list().getItems().stream()
+                                .map(pod -> new PodTemplateSpec(pod.getMetadata(), pod.getSpec())),
+                        client.apps().statefulSets().inNamespace(namespace).withLabels(labels).list().getItems().stream()
+                                .map(set -> set.getSpec().getTemplate()))
+                .toList();
     }
 
     @Override

@@ -13,11 +13,13 @@ import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.IndexOrigin;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Checks whether a restore is possible before anything is changed. It finds all problems, not only the first one. It
@@ -54,9 +56,22 @@ final class PreflightCheck {
         }
     }
 
-    /** @param counts the counts of the snapshot; empty if there are none */
-    static Result of(RestoreSpec spec, Place place, RestoreFacts facts, Optional<Counts> counts) {
+    /**
+     * Runs all checks.
+     *
+     * @param counts the counts of the snapshot; empty if there are none
+     * @param pods the pods and pod templates of an ElasticCluster. They are read only for a restore of the global state
+     */
+    static Result of(
+            RestoreSpec spec,
+            Place place,
+            RestoreFacts facts,
+            Optional<Counts> counts,
+            Supplier<List<PodTemplateSpec>> pods) {
         PreflightCheck check = new PreflightCheck(spec, place, facts, counts);
+        if (spec.includeGlobalState() && place.clusterRef() != null) {
+            GlobalStateReadiness.obstacle(place.clusterRef().name(), pods.get()).ifPresent(check.obstacles::add);
+        }
         return facts.snapshot().map(check::checkSnapshot).orElseGet(check::missing);
     }
 

@@ -6,6 +6,8 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.util.List;
 import java.util.Optional;
 
 /** The objects that a Restore refers to, in their current state. */
@@ -21,6 +23,9 @@ interface RestoreReferences {
 
     /** Whether that cluster was deleted. A cluster that does not answer is not deleted. */
     boolean isClusterGone(Restore restore, Place place);
+
+    /** The pods of that cluster, and the templates of its StatefulSets; none for an external cluster. */
+    List<PodTemplateSpec> pods(Restore restore, Place place);
 
     /** The cluster of spec.compareWith. */
     ClusterResolver.Lookup comparedWith(Restore restore);

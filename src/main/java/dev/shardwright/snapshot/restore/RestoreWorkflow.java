@@ -105,7 +105,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 spec(),
                 place,
                 RestoreFacts.of(cluster(place), place),
-                references.counts(run.resource(), place.snapshot()));
+                references.counts(run.resource(), place.snapshot()),
+                () -> references.pods(run.resource(), place));
     }
 
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */

@@ -66,6 +66,27 @@ class KeystoreScriptTest {
         assertUnchanged();
     }
 
+    /** The node would not start again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"s3", "gcs", "azure"})
+    void version7GetsKeysOfARepositoryOnlyWithItsPlugin(String type) throws Exception {
+        String input = entry(type + ".client.r.key", "k") + entry("a.b", "c") + "end\n";
+        String all = type + ".client.r.key=k\na.b=c\n";
+        Path lib = Files.createDirectories(config.resolveSibling("lib"));
+        Path server = Files.createFile(lib.resolve("elasticsearch-8.19.21.jar"));
+        assertThat(run("uid", "100", input)).isZero();
+        assertThat(keystore).hasContent(all);
+
+        Files.move(server, lib.resolve("elasticsearch-7.17.29.jar"));
+        assertThat(run("uid", "100", input)).isZero();
+        assertThat(keystore).hasContent("a.b=c\n");
+
+        Path plugin = Files.createDirectories(config.resolveSibling("plugins/any-name"));
+        Files.writeString(plugin.resolve("plugin-descriptor.properties"), "name=repository-" + type + "\n");
+        assertThat(run("uid", "100", input)).isZero();
+        assertThat(keystore).hasContent(all);
+    }
+
     @Test
     void invalidBase64IsNotUsed() throws Exception {
         assertThat(run("uid", "100", "a.b !!!\nend\n")).isNotZero();

@@ -143,18 +143,6 @@ class PodTemplateTest {
                         .isEqualTo("metadata.uid"));
     }
 
-    @Test
-    void readinessProbeUsesThePortFrom82AndAScriptBefore() {
-        assertThat(node(spec("", "8.2.0", "data"))
-                        .getReadinessProbe()
-                        .getTcpSocket()
-                        .getPort()
-                        .getIntVal())
-                .isEqualTo(Names.READINESS_PORT);
-        assertThat(node(spec("", "8.1.3", "data")).getReadinessProbe().getExec().getCommand())
-                .containsExactly("bash", "/mnt/shardwright/revision/ready.sh");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"Required", "Preferred", "None"})
     void spreadsOverHostsAndZones(String spread) {

@@ -178,6 +178,25 @@ class PrepareScriptTest {
         assertThat(runFailing()).contains("ES_JAVA_OPTS", "use nodePools[].heap");
     }
 
+    /** A node with two native realms, or with two realms of one name, does not start. */
+    @Test
+    void nativeRealmIsAddedUnlessTheEnvironmentHasOne() throws Exception {
+        Files.writeString(root.resolve("mnt/shardwright/revision/native-realm.yml"), "native: realm\n");
+        environment.put("xpack.security.authc.realms.ldap.native.order", "1");
+        run();
+        run();
+        assertThat(yml()).isEqualTo("cluster.name: es\nnative: realm\n");
+        for (String variable : List.of(
+                "xpack.security.authc.realms.native.mine.order",
+                "ES_SETTING_XPACK_SECURITY_AUTHC_REALMS_NATIVE_MINE_ORDER",
+                "ES_SETTING_XPACK_SECURITY_AUTHC_REALMS_LDAP_DEFAULT__NATIVE_ORDER")) {
+            environment.put(variable, "5");
+            run();
+            assertThat(yml()).as(variable).isEqualTo("cluster.name: es\n");
+            environment.remove(variable);
+        }
+    }
+
     /** The volume for plugins hides those of the image. */
     @Test
     void pluginsOfTheImageAreCopiedToTheVolume() throws Exception {

@@ -224,9 +224,10 @@ class CredentialsManagerTest {
                 .isEqualTo(stored.get("es-http-certs").getData().get("ca.crt"));
     }
 
-    @Test
-    void probeUserOnlyForVersionsWithoutReadinessPort() {
-        cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "7.17.29"));
+    @ParameterizedTest
+    @CsvSource({"7.17.29", "8.5.0", "8.19.0"})
+    void probeUserForVersionsWhoseProbeIsTheScript(String version) {
+        cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", version));
         Map<String, Secret> now = byName(dryRun());
         String password = SecretData.text(Optional.of(now.get(Names.probeUser("es"))), "password")
                 .orElseThrow();
@@ -235,7 +236,7 @@ class CredentialsManagerTest {
     }
 
     @ParameterizedTest(name = "{0} runs: kept {1}")
-    @CsvSource({"7.17.29, true", "8.1.3, true", "'', true", "8.2.0, false", "8.19.21, false"})
+    @CsvSource({"7.17.29, true", "8.1.3, true", "'', true", "8.15.0, true", "8.7.0, false", "8.19.21, false"})
     void probeUserStaysUntilTheLastNodeThatNeedsItIsUpgraded(String running, boolean kept) {
         cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "7.17.29"));
         store(dryRun());
@@ -248,7 +249,7 @@ class CredentialsManagerTest {
                 name -> Optional.ofNullable(users.get(name)),
                 RepositoryNeeds.NONE,
                 List.of(),
-                Set.of("8.5.0", running),
+                Set.of("8.11.3", running),
                 Optional.empty(),
                 false,
                 NOW));

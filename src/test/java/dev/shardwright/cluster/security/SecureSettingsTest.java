@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -205,6 +206,7 @@ class SecureSettingsTest {
                 Optional.empty(),
                 n -> Optional.ofNullable(store.users.get(n)),
                 Map.of(),
+                Set.of(),
                 false,
                 store.now);
         assertThat(merged.toString()).isEqualTo("SecureSettings[generation=OptionalInt[1]]");

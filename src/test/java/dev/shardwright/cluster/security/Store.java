@@ -27,6 +27,7 @@ final class Store {
     Instant now = NOW;
     Optional<Map<String, Set<String>>> loaded = Optional.empty();
     boolean reload;
+    Set<String> running = Set.of();
     final Map<String, Secret> own = new TreeMap<>();
     final Map<String, Secret> users = new HashMap<>();
 
@@ -73,7 +74,7 @@ final class Store {
                 name -> Optional.ofNullable(users.get(name)),
                 repositories,
                 kibanas,
-                Set.of(),
+                running,
                 loaded,
                 reload,
                 now);

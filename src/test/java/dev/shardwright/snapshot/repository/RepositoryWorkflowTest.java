@@ -50,6 +50,22 @@ class RepositoryWorkflowTest {
         assertReady("True", "Verified", VALIDITY);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"s3", "gcs", "azure"})
+    void missingPluginIsNamedWithTheWayToInstallIt(String type) {
+        world.refused = "putReadOnly";
+        world.refusal = "[r] repository type [" + type + "] does not exist";
+        world.reconcile();
+        assertReady("False", "MissingPlugin", RETRY);
+        assertThat(world.ready().getMessage())
+                .contains("install the plugin repository-" + type + " on every node", "spec.plugins")
+                .doesNotContain("restarted");
+        world.changing = Optional.of("nodes will be restarted or removed: es-1");
+        world.reconcile();
+        assertThat(world.ready().getMessage())
+                .endsWith("If you have just added it, see ElasticCluster es: nodes will be restarted or removed: es-1");
+    }
+
     @Test
     void repositoryIsRegisteredThenVerified() {
         ready();

@@ -20,6 +20,7 @@ import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     Optional<Counts> counts = Optional.empty();
     ClusterResolver.Lookup clusterLookup = FOUND;
     boolean isClusterGone;
+    List<PodTemplateSpec> pods = List.of();
 
     RestoreWorld(CheckedCluster cluster, String... spec) {
         this(cluster, 1, spec);
@@ -139,6 +141,11 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     @Override
     public boolean isClusterGone(Restore restore, Place place) {
         return isClusterGone;
+    }
+
+    @Override
+    public List<PodTemplateSpec> pods(Restore restore, Place place) {
+        return pods;
     }
 
     @Override

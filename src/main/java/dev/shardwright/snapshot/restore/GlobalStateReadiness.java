@@ -1,0 +1,47 @@
+package dev.shardwright.snapshot.restore;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.resources.ReadinessPort;
+import dev.shardwright.cluster.resources.ReadinessProbe;
+import dev.shardwright.kubernetes.Labels;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rule that a restore of the global state must not take the cluster out of service. A master of some versions then
+ * closes the readiness ports of all nodes. New pods of these versions have another probe, but earlier ones do not.
+ */
+final class GlobalStateReadiness {
+    private GlobalStateReadiness() {}
+
+    /** @param pods the pods of the cluster, and the templates from which missing ones are created */
+    static Optional<Obstacle> obstacle(String cluster, List<PodTemplateSpec> pods) {
+        if (pods.stream().map(GlobalStateReadiness::version).noneMatch(ReadinessPort::losesMarkerOnRestore)) {
+            return Optional.empty();
+        }
+        String pools = pods.stream()
+                .filter(pod -> ReadinessPort.needsMarker(version(pod)) && ReadinessProbe.needsPort(pod.getSpec()))
+                .map(pod -> "pool " + pod.getMetadata().getLabels().get(Labels.POOL))
+                .distinct()
+                .sorted()
+                .collect(joining(", "));
+        if (pools.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Obstacle(
+                SnapshotReason.PodsWouldBecomeUnready,
+                "spec.includeGlobalState: this version of Elasticsearch closes its readiness port after a restore of"
+                        + " the global state, and the pods of " + pools + " use this port as their readiness probe."
+                        + " Change spec.update.restartTrigger of ElasticCluster " + cluster + ", so that its pods get"
+                        + " another probe. If a podTemplate sets this probe, remove it. When all pods are replaced,"
+                        + " create a new Restore"));
+    }
+
+    private static String version(PodTemplateSpec pod) {
+        return Observation.versionOf(pod.getMetadata());
+    }
+}

@@ -1,0 +1,62 @@
+package dev.shardwright.cluster.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReadinessProbeTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "7.17.29", "8.1.3", "8.2.0", "8.5.0", "8.6.2", "8.14.0", "8.15.0", "8.18.8", "8.19.0", "8.19.9",
+                "9.0.8", "9.1.9", "9.2.3"
+            })
+    void scriptIsTheProbeWhereThePortIsMissingOrHasADefect(String version) {
+        RenderedPod pod = RenderedPod.of(version, "");
+        assertThat(pod.elasticsearch().getReadinessProbe().getTcpSocket()).isNull();
+        assertThat(pod.elasticsearch().getReadinessProbe().getExec().getCommand())
+                .containsExactly("bash", "/mnt/shardwright/revision/ready.sh");
+        assertThat(pod.file("ready.sh")).isPresent();
+        assertThat(pod.file("scheme")).contains("https");
+        assertThat(pod.elasticsearch().getVolumeMounts())
+                .extracting(VolumeMount::getMountPath)
+                .contains("/mnt/shardwright/probe-user");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"8.7.0", "8.11.3", "8.13.4", "8.19.10", "8.19.21", "9.1.10", "9.2.4", "9.3.0", "9.5.3"})
+    void portIsTheProbeOfAllOtherVersions(String version) {
+        RenderedPod pod = RenderedPod.of(version, "");
+        assertThat(pod.elasticsearch().getReadinessProbe().getTcpSocket().getPort().getIntVal())
+                .isEqualTo(9399);
+        assertThat(pod.file("ready.sh")).isEmpty();
+        assertThat(pod.template().getSpec().getVolumes())
+                .noneMatch(volume -> volume.getName().equals("probe-user"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8.2.0, true", "8.6.2, true", "8.7.0, false", "8.19.0, false"})
+    void podOfAnEarlierOperatorNeverBecomesReadyIfThePortListensOnLoopback(String version, boolean never) {
+        PodTemplateSpec earlier = RenderedPod.of(version, RenderedPod.container("readinessProbe: {tcpSocket: {port: 9399}}")).template();
+        assertThat(ReadinessProbe.neverSucceeds(pod(earlier))).isEqualTo(never);
+        assertThat(ReadinessProbe.neverSucceeds(pod(RenderedPod.of(version, "").template()))).isFalse();
+    }
+
+    private static Pod pod(PodTemplateSpec template) {
+        return new PodBuilder().withMetadata(template.getMetadata()).withSpec(template.getSpec()).build();
+    }
+
+    /** Users may have probes of their own for it. Earlier versions do not start with the setting. */
+    @ParameterizedTest
+    @CsvSource({"7.17.29, false", "8.1.3, false", "8.2.0, true", "8.5.0, true", "8.15.0, true", "9.5.3, true"})
+    void everyVersionThatHasThePortOpensIt(String version, boolean opens) {
+        String yml = RenderedPod.of(version, "").file("elasticsearch.yml").orElseThrow();
+        assertThat(yml.contains("\"readiness.port\": 9399")).isEqualTo(opens);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.shardwright.cluster.resources;
+
+import dev.shardwright.cluster.resources.PodFiles.PodScript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A real script of the pods, with its absolute paths in a temporary folder. */
+record ScriptInFolder(Path root, String name) {
+    /** Runs it, and returns its exit code. */
+    int run(String... arguments) throws IOException, InterruptedException {
+        String text = PodScript.read(name);
+        for (String path : List.of("/usr/share/elasticsearch", "/mnt/shardwright", "/dev/termination-log", "/proc")) {
+            text = text.replace(path, root + path);
+        }
+        Files.createDirectories(root.resolve("dev"));
+        List<String> command = new ArrayList<>(List.of("bash", "-c", text, name));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment()
+                .put("TMPDIR", Files.createDirectories(root.resolve("tmp")).toString());
+        return builder.redirectErrorStream(true)
+                .redirectOutput(root.resolve("output").toFile())
+                .start()
+                .waitFor();
+    }
+
+    String output() throws IOException {
+        return Files.readString(root.resolve("output"));
+    }
+
+    /** Writes a file below the folder. */
+    Path write(String path, String text) throws IOException {
+        Path file = root.resolve(path);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+}
