@@ -121,7 +121,10 @@ final class EnvironmentSettings {
         return !found.equals(harmless(template).stream().collect(toMap(EnvVar::getName, EnvironmentSettings::text)));
     }
 
-    /** The required variables, if one must be changed. The start script of version 7 ignores empty variables. */
+    /**
+     * The required variables, if one must be changed. Versions before 8.1 do not have the discovery type multi-node, and
+     * their start script ignores empty variables.
+     */
     private static List<EnvVar> harmless(PodTemplateSpec template) {
         boolean none = elasticsearch(template)
                 .allMatch(c -> ProtectedPodFields.each(c.getEnvFrom()).findAny().isEmpty()
@@ -131,7 +134,7 @@ final class EnvironmentSettings {
         }
         boolean ignored = Optional.ofNullable(template.getMetadata().getAnnotations())
                 .flatMap(annotations -> ElasticVersion.parse(annotations.getOrDefault(Labels.VERSION, "")))
-                .filter(version -> version.major() < 8)
+                .filter(version -> !version.atLeast(8, 1))
                 .isPresent();
         return BOOTSTRAP_SETTINGS.entrySet().stream()
                 .flatMap(e -> Stream.of(e.getKey(), variable(e.getKey()))

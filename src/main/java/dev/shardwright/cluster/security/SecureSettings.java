@@ -93,8 +93,9 @@ record SecureSettings(
         }
         RepositoryPlugins plugins = new RepositoryPlugins(
                 cluster.getSpec(), running, before.map(Map::keySet).orElse(Set.of()));
-        plugins.offered(ofRepositories).forEach(
-                (key, value) -> merged.putIfAbsent(key, corrected(value, before.map(entries -> entries.get(key)))));
+        plugins.offered(ofRepositories)
+                .forEach((key, value) ->
+                        merged.putIfAbsent(key, corrected(value, before.map(entries -> entries.get(key)))));
         boolean unchanged = !problems.isEmpty() || !missing.isEmpty();
         List<Problem> warnings = new ArrayList<>();
         for (String message : missing) {

@@ -98,9 +98,23 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
         String namespace = restore.getMetadata().getNamespace();
         Map<String, String> labels = Labels.selector(place.clusterRef().name());
         return Stream.concat(
-                        client.pods().inNamespace(namespace).withLabels(labels).withLabel(Labels.POOL).list().getItems().stream()
+                        client
+                                .pods()
+                                .inNamespace(namespace)
+                                .withLabels(labels)
+                                .withLabel(Labels.POOL)
+                                .list()
+                                .getItems()
+                                .stream()
                                 .map(pod -> new PodTemplateSpec(pod.getMetadata(), pod.getSpec())),
-                        client.apps().statefulSets().inNamespace(namespace).withLabels(labels).list().getItems().stream()
+                        client
+                                .apps()
+                                .statefulSets()
+                                .inNamespace(namespace)
+                                .withLabels(labels)
+                                .list()
+                                .getItems()
+                                .stream()
                                 .map(set -> set.getSpec().getTemplate()))
                 .toList();
     }

@@ -36,7 +36,8 @@ class KeystoreCheckTest {
 
     @Test
     void podWithoutSecureSettingsHasNoCheck() {
-        assertThat(RenderedPod.of("7.17.29", "").initContainer("check-keystore")).isEmpty();
+        assertThat(RenderedPod.of("7.17.29", "").initContainer("check-keystore"))
+                .isEmpty();
     }
 
     @Test

@@ -71,7 +71,8 @@ class OperatorUsersTest {
                 .extracting(VolumeMount::getSubPath)
                 .containsExactly("users.yml");
         assertThat(last.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
-        assertThat(pod.elasticsearch().getVolumeMounts()).noneMatch(mount -> mount.getName().equals("ops"));
+        assertThat(pod.elasticsearch().getVolumeMounts())
+                .noneMatch(mount -> mount.getName().equals("ops"));
     }
 
     @Nested

@@ -33,7 +33,11 @@ class ReadinessProbeTest {
     @ValueSource(strings = {"8.7.0", "8.11.3", "8.13.4", "8.19.10", "8.19.21", "9.1.10", "9.2.4", "9.3.0", "9.5.3"})
     void portIsTheProbeOfAllOtherVersions(String version) {
         RenderedPod pod = RenderedPod.of(version, "");
-        assertThat(pod.elasticsearch().getReadinessProbe().getTcpSocket().getPort().getIntVal())
+        assertThat(pod.elasticsearch()
+                        .getReadinessProbe()
+                        .getTcpSocket()
+                        .getPort()
+                        .getIntVal())
                 .isEqualTo(9399);
         assertThat(pod.file("ready.sh")).isEmpty();
         assertThat(pod.template().getSpec().getVolumes())
@@ -43,13 +47,19 @@ class ReadinessProbeTest {
     @ParameterizedTest
     @CsvSource({"8.2.0, true", "8.6.2, true", "8.7.0, false", "8.19.0, false"})
     void podOfAnEarlierOperatorNeverBecomesReadyIfThePortListensOnLoopback(String version, boolean never) {
-        PodTemplateSpec earlier = RenderedPod.of(version, RenderedPod.container("readinessProbe: {tcpSocket: {port: 9399}}")).template();
+        PodTemplateSpec earlier = RenderedPod.of(
+                        version, RenderedPod.container("readinessProbe: {tcpSocket: {port: 9399}}"))
+                .template();
         assertThat(ReadinessProbe.neverSucceeds(pod(earlier))).isEqualTo(never);
-        assertThat(ReadinessProbe.neverSucceeds(pod(RenderedPod.of(version, "").template()))).isFalse();
+        assertThat(ReadinessProbe.neverSucceeds(pod(RenderedPod.of(version, "").template())))
+                .isFalse();
     }
 
     private static Pod pod(PodTemplateSpec template) {
-        return new PodBuilder().withMetadata(template.getMetadata()).withSpec(template.getSpec()).build();
+        return new PodBuilder()
+                .withMetadata(template.getMetadata())
+                .withSpec(template.getSpec())
+                .build();
     }
 
     /** Users may have probes of their own for it. Earlier versions do not start with the setting. */

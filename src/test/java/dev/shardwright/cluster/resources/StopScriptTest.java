@@ -120,7 +120,8 @@ class StopScriptTest {
     }
 
     private Process jvm(String thread, String mainClass) throws Exception {
-        Path classes = Path.of(Jvm.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path classes = Path.of(
+                Jvm.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx16m",

@@ -2,9 +2,13 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.SnapshotInfo;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,8 +29,14 @@ class GlobalStateReadinessTest {
     }
 
     private static RestoreWorld restore(boolean globalState, PodTemplateSpec... pods) {
-        RestoreWorld world =
-                new RestoreWorld(new CheckedCluster(), "includeGlobalState: " + globalState);
+        CheckedCluster cluster = new CheckedCluster() {
+            @Override
+            public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
+                return Outcome.then(
+                        super.snapshot(repository, name), found -> accepted(found.map(Snapshots::withGlobalState)));
+            }
+        };
+        RestoreWorld world = new RestoreWorld(cluster, "includeGlobalState: " + globalState);
         world.storeTwoIndices();
         world.pods = List.of(pods);
         assertThat(world.restore()).isTrue();

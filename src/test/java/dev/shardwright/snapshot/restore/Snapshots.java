@@ -36,6 +36,26 @@ final class Snapshots {
                 Map.of());
     }
 
+    /** The same snapshot, but it contains the global state. */
+    static SnapshotInfo withGlobalState(SnapshotInfo info) {
+        return new SnapshotInfo(
+                info.name(),
+                info.uuid(),
+                info.state(),
+                info.reason(),
+                info.indices(),
+                info.dataStreams(),
+                info.featureStates(),
+                info.featureIndices(),
+                Optional.of(true),
+                info.version(),
+                info.start(),
+                info.end(),
+                info.shards(),
+                info.failures(),
+                info.metadata());
+    }
+
     static SnapshotInfo with(
             SnapshotInfo.State state,
             List<String> indices,
