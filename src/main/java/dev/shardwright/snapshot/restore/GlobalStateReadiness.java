@@ -3,31 +3,19 @@ package dev.shardwright.snapshot.restore;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.resources.ReadinessPort;
-import dev.shardwright.cluster.resources.ReadinessProbe;
-import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.cluster.ReadinessAfterRestore;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The rule that a restore of the global state must not take the cluster out of service. A master of some versions then
- * closes the readiness ports of all nodes. New pods of these versions have another probe, but earlier ones do not.
- */
+/** The rule that a restore of the global state must not take the cluster out of service. */
 final class GlobalStateReadiness {
     private GlobalStateReadiness() {}
 
     /** @param pods the pods of the cluster, and the templates from which missing ones are created */
     static Optional<Obstacle> obstacle(String cluster, List<PodTemplateSpec> pods) {
-        if (pods.stream().map(GlobalStateReadiness::version).noneMatch(ReadinessPort::losesMarkerOnRestore)) {
-            return Optional.empty();
-        }
-        String pools = pods.stream()
-                .filter(pod -> ReadinessPort.needsMarker(version(pod)) && ReadinessProbe.needsPort(pod.getSpec()))
-                .map(pod -> "pool " + pod.getMetadata().getLabels().get(Labels.POOL))
-                .distinct()
-                .sorted()
+        String pools = ReadinessAfterRestore.unreadyPools(pods).stream()
+                .map(pool -> "pool " + pool)
                 .collect(joining(", "));
         if (pools.isEmpty()) {
             return Optional.empty();
@@ -39,9 +27,5 @@ final class GlobalStateReadiness {
                         + " Change spec.update.restartTrigger of ElasticCluster " + cluster + ", so that its pods get"
                         + " another probe. If a podTemplate sets this probe, remove it. When all pods are replaced,"
                         + " create a new Restore"));
-    }
-
-    private static String version(PodTemplateSpec pod) {
-        return Observation.versionOf(pod.getMetadata());
     }
 }
