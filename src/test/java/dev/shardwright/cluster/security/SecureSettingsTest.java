@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,6 +206,7 @@ class SecureSettingsTest {
                 Optional.empty(),
                 n -> Optional.ofNullable(store.users.get(n)),
                 Map.of(),
+                Set.of(),
                 false,
                 store.now);
         assertThat(merged.toString()).isEqualTo("SecureSettings[generation=OptionalInt[1]]");
