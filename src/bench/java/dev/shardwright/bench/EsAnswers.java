@@ -58,14 +58,29 @@ class EsAnswers {
                         + "\"available_in_bytes\":900000000}}"));
             case "/_cluster/settings" ->
                 ok("{\"persistent\":{},\"transient\":{},\"defaults\":{\"cluster.routing.allocation.enable\":\"all\"}}");
-            case "/_all/_settings" -> ok("{}");
-            case "/_cat/shards" -> ok("[]");
+            case "/_cluster/state/metadata" -> ok("{\"metadata\":{\"cluster_uuid\":\"" + uuid() + "\"}}");
+            case "/_nodes/stats/indices/store" -> ok(sizes(Map.of()));
             case "/_nodes/shutdown" -> ok("{\"nodes\":[]}");
             default ->
                 path.startsWith("/_cluster/state/")
                         ? ok(state(path.contains("routing_table") ? routingTable() : "{}"))
                         : error(404, "not_simulated", path);
         };
+    }
+
+    /** @param shards the statistics of the shards of each node that has some, by its name */
+    String sizes(Map<String, String> shards) {
+        return members.keySet().stream()
+                .map(name -> "\"%s\":{\"name\":\"%s\"%s}"
+                        .formatted(
+                                id(name),
+                                name,
+                                shards.containsKey(name) ? ",\"indices\":{\"shards\":" + shards.get(name) + "}" : ""))
+                .collect(Collectors.joining(
+                        ",",
+                        "{\"_nodes\":{\"total\":%1$d,\"successful\":%1$d,\"failed\":0},\"nodes\":{"
+                                .formatted(members.size()),
+                        "}}"));
     }
 
     private String health() {

@@ -5,9 +5,11 @@ import dev.shardwright.elasticsearch.ClusterSettings;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -82,9 +84,8 @@ final class LargeCluster extends EsAnswers {
                         ? settings()
                         : drain(json.path("persistent").path(DRAIN).textValue());
             case "/_nodes/shutdown" -> ok("{\"nodes\":[" + String.join(",", shutdowns.values()) + "]}");
-            case "/_all/_settings" -> ok(byIndex(LargeCluster::metadata));
-            case "/_alias" -> ok(byIndex(i -> "{\"aliases\":{}}"));
-            case "/_cat/shards" -> ok(sizes());
+            case "/*,-.*/_alias" -> ok(byIndex(i -> "{\"aliases\":{}}"));
+            case "/_nodes/stats/indices/store" -> ok(sizes(shardsByNode()));
             default -> super.to(method, uri, body);
         };
     }
@@ -131,20 +132,24 @@ final class LargeCluster extends EsAnswers {
                 + "}}");
     }
 
-    private String sizes() {
+    private Map<String, String> shardsByNode() {
         List<String> nodes = dataNodes();
-        return "["
-                + joined(
-                        INDICES,
-                        i -> joined(
-                                PRIMARIES,
-                                shard -> joined(
-                                        2,
-                                        copy -> "{\"index\":\"" + index(i) + "\",\"shard\":\"" + shard
-                                                + "\",\"prirep\":\"" + (copy == 0 ? "p" : "r")
-                                                + "\",\"state\":\"STARTED\",\"node\":\"" + node(nodes, i, shard, copy)
-                                                + "\",\"store\":\"40000\"}")))
-                + "]";
+        Map<String, StringJoiner> indices = new HashMap<>();
+        for (int i = 0; i < INDICES; i++) {
+            Map<String, StringJoiner> shards = new HashMap<>();
+            for (int shard = 0; shard < PRIMARIES; shard++) {
+                for (int copy = 0; copy < 2; copy++) {
+                    shards.computeIfAbsent(node(nodes, i, shard, copy), node -> new StringJoiner(",", "[", "]"))
+                            .add("{\"" + shard + "\":{\"routing\":{\"state\":\"STARTED\",\"primary\":" + (copy == 0)
+                                    + "},\"store\":{\"size_in_bytes\":40000}}}");
+                }
+            }
+            String name = index(i);
+            shards.forEach((node, list) -> indices.computeIfAbsent(node, any -> new StringJoiner(",", "{", "}"))
+                    .add("\"" + name + "\":" + list));
+        }
+        return indices.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, node -> node.getValue()
+                .toString()));
     }
 
     private List<String> dataNodes() {

@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 /** Answers about a cluster and its nodes: the fields that are used, and their meaning. */
 final class ClusterJson {
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]+");
-    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
     private ClusterJson() {}
 
@@ -41,8 +40,12 @@ final class ClusterJson {
                     masterNode.isEmpty() || nodes.containsKey(masterNode.get()),
                     "master_node is not in the list of nodes");
             List<Member> members = new ArrayList<>();
-            nodes.forEach((id, node) -> members.add(
-                    new Member(id, node.ephemeralId, node.name, node.roles, node.attributes.orElse(Map.of()))));
+            nodes.forEach((id, node) -> members.add(new Member(
+                    id,
+                    node.ephemeralId,
+                    node.name,
+                    node.roles,
+                    node.attributes.map(FlatSettings::values).orElse(Map.of()))));
             members.sort(Comparator.comparing(Member::name).thenComparing(Member::id));
             return new ClusterView(
                     clusterName,
@@ -65,7 +68,7 @@ final class ClusterJson {
         }
     }
 
-    record Node(String name, String ephemeralId, List<String> roles, Optional<Map<String, String>> attributes) {}
+    record Node(String name, String ephemeralId, List<String> roles, Optional<FlatSettings> attributes) {}
 
     record Metadata(String clusterUuid, boolean clusterUuidCommitted, Coordination clusterCoordination) {}
 
@@ -119,6 +122,17 @@ final class ClusterJson {
         }
     }
 
+    /** The UUID distinguishes a cluster without indices from an incomplete answer. */
+    record Indices(WithIndices metadata) {
+        record WithIndices(String clusterUuid, Optional<Map<String, Fallible<IndexSettings>>> indices) {}
+
+        List<IndexInfo> readable() {
+            return metadata.indices.orElse(Map.of()).entrySet().stream()
+                    .flatMap(index -> index.getValue().map(settings -> settings.of(index.getKey())).value().stream())
+                    .toList();
+        }
+    }
+
     record IndexSettings(FlatSettings settings) {
         IndexInfo of(String index) {
             return new IndexInfo(
@@ -132,37 +146,36 @@ final class ClusterJson {
         }
     }
 
-    /** A row of the table of shards. Numbers are texts, and a node can be "a -> 10.0.0.1 id b". */
-    record ShardRow(
-            String index,
-            String shard,
-            String prirep,
-            ShardCopy.State state,
-            @JsonProperty(required = true) Optional<String> node,
-            @JsonProperty(required = true) Optional<String> store) {
+    /** The shards in the statistics of nodes. The filter removes {@code indices} of a node without shards. */
+    record Sizes(@JsonProperty("_nodes") ResponseCount asked, Optional<Map<String, SizesOfNode>> nodes) {
+        record SizesOfNode(String name, Optional<ByIndex> indices) {}
 
-        /** The copy with its size; empty if the size is not known. */
-        Optional<ShardCopy> copy() {
-            require(prirep.equals("p") || prirep.equals("r"), "prirep is neither p nor r");
-            Optional<Long> bytes = store.map(ShardRow::number);
-            if (bytes.isEmpty() || node.isEmpty()) {
-                return Optional.empty();
+        record ByIndex(Map<String, Fallible<List<Map<Integer, SizedCopy>>>> shards) {}
+
+        record SizedCopy(Routing routing, Store store) {}
+
+        record Routing(ShardCopy.State state, boolean primary) {}
+
+        record Store(long sizeInBytes) {}
+
+        List<ShardCopy> readable() {
+            List<ShardCopy> copies = new ArrayList<>();
+            for (SizesOfNode node : nodes.orElse(Map.of()).values()) {
+                Optional<String> name = Optional.of(node.name);
+                node.indices.map(ByIndex::shards).orElse(Map.of()).forEach((index, shards) -> {
+                    for (Map<Integer, SizedCopy> shard : shards.value().orElse(List.of())) {
+                        shard.forEach((number, copy) -> copies.add(new ShardCopy(
+                                index,
+                                number,
+                                copy.routing.primary,
+                                copy.routing.state,
+                                name,
+                                Optional.empty(),
+                                Optional.of(copy.store.sizeInBytes))));
+                    }
+                });
             }
-            String[] words = node.get().split(" ", -1);
-            require(number(shard) <= Integer.MAX_VALUE, "the number of a shard is too large");
-            return Optional.of(new ShardCopy(
-                    index,
-                    (int) number(shard),
-                    prirep.equals("p"),
-                    state,
-                    Optional.of(words[0]),
-                    words.length == 1 ? Optional.empty() : Optional.of(words[words.length - 1]),
-                    bytes));
-        }
-
-        private static long number(String text) {
-            require(DIGITS.matcher(text).matches(), "a value in the table of shards is not a number");
-            return Long.parseLong(text);
+            return copies;
         }
     }
 

@@ -24,13 +24,13 @@ public interface ElasticsearchApi {
     /** Settings below cluster.routing.allocation, with defaults. */
     Reply<ClusterSettings> settings();
 
-    /** All indices, hidden ones too. */
+    /** All indices, also hidden, closed and system ones. An index whose settings cannot be read is missing. */
     Reply<List<IndexInfo>> indices();
 
     /** Disks of the data nodes. A node that did not answer is missing. */
     Reply<List<NodeDisk>> disks();
 
-    /** Shard copies whose size on disk is known. Their nodes may be older than those of {@link #state}. */
+    /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();
 
     /** Nodes that are registered to stop. */

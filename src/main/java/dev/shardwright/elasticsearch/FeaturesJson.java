@@ -24,11 +24,11 @@ final class FeaturesJson {
                 Optional<String> host,
                 Optional<String> ip,
                 List<String> roles,
-                Optional<Map<String, JsonNode>> attributes,
+                Optional<FlatSettings> attributes,
                 Optional<List<Plugin>> plugins) {
             DataNode of(String id) {
                 Map<String, String> names = new TreeMap<>();
-                attributes.orElse(Map.of()).forEach((key, value) -> names.put(key, value.asText()));
+                attributes.map(FlatSettings::values).ifPresent(names::putAll);
                 names.put("_id", id);
                 names.put("_name", name);
                 names.put("name", name);

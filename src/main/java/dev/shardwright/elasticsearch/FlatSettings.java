@@ -4,29 +4,48 @@ import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Flat settings by key. A list is a text with commas. */
+/**
+ * Flat settings by key. A list is a text with commas. A setting with the value null is absent: the server stores and returns
+ * null for a setting that was null when an index or a repository was created.
+ */
 record FlatSettings(Map<String, String> values) {
-    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
+    /** The server stores the text that it got, and accepts a sign. */
+    private static final Pattern DIGITS = Pattern.compile("\\+?[0-9]{1,18}");
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    static FlatSettings of(Map<String, JsonNode> json) {
+    static FlatSettings of(ObjectNode json) {
         Map<String, String> values = new LinkedHashMap<>();
-        json.forEach((key, value) -> values.put(key, value.isTextual() ? value.textValue() : joined(key, value)));
+        add("", json, values);
         return new FlatSettings(values);
     }
 
+    private static void add(String prefix, JsonNode json, Map<String, String> values) {
+        for (Map.Entry<String, JsonNode> setting : json.properties()) {
+            String key = prefix + setting.getKey();
+            JsonNode value = setting.getValue();
+            if (value.isObject() && !value.isEmpty()) {
+                add(key + ".", value, values);
+            } else if (!value.isNull()) {
+                values.put(key, value.isTextual() ? value.textValue() : joined(key, value));
+            }
+        }
+    }
+
     private static String joined(String key, JsonNode value) {
-        List<String> texts = new ArrayList<>();
-        value.forEach(element -> texts.add(element.textValue()));
-        require(value.isArray() && !texts.contains(null), key + " is neither a string nor a list of strings");
-        return String.join(",", texts);
+        List<JsonNode> elements =
+                value.valueStream().filter(element -> !element.isNull()).toList();
+        require(
+                value.isArray() && elements.stream().allMatch(JsonNode::isTextual),
+                PlainText.of(key) + " is neither a string nor a list of strings");
+        return elements.stream().map(JsonNode::textValue).collect(Collectors.joining(","));
     }
 
     Optional<String> value(String key) {

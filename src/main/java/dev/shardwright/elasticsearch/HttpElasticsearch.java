@@ -56,7 +56,11 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
 
     private static final String INDEX_SETTINGS = Stream.of(
                     "number_of_replicas", "auto_expand_replicas", "version.created", "routing.allocation.*")
-            .map(key -> "*.settings." + ("index." + key).replace(".", "%5C."))
+            .map(key -> "metadata.indices.*.settings." + ("index." + key).replace(".", "%5C."))
+            .collect(Collectors.joining(","));
+
+    private static final String SIZES = Stream.of("routing.state", "routing.primary", "store.size_in_bytes")
+            .map(field -> "nodes.*.indices.shards.*.*." + field)
             .collect(Collectors.joining(","));
 
     private static final String NOT_YET = "timed out waiting for voting config exclusions";
@@ -143,15 +147,17 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
         return client.ask(Request.get(SETTINGS, SettingsJson.class, SettingsJson::allocation));
     }
 
+    /**
+     * Only the cluster state has all indices. {@code /_all/_settings} leaves out some system indices, writes a deprecation
+     * warning for the others, and is refused if one index has a metadata block.
+     */
     @Override
     public Reply<List<IndexInfo>> indices() {
-        return client.ask(Request.getMap(
-                        "/_all/_settings?master_timeout=3s&expand_wildcards=all&flat_settings=true&filter_path="
-                                + INDEX_SETTINGS,
-                        ClusterJson.IndexSettings.class,
-                        indices -> indices.entrySet().stream()
-                                .map(index -> index.getValue().of(index.getKey()))
-                                .toList())
+        return client.ask(Request.get(
+                        "/_cluster/state/metadata?master_timeout=3s&flat_settings=true"
+                                + "&filter_path=metadata.cluster_uuid," + INDEX_SETTINGS,
+                        ClusterJson.Indices.class,
+                        ClusterJson.Indices::readable)
                 .as(Kind.TABLE));
     }
 
@@ -163,14 +169,16 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                 ClusterJson.Disks::reported));
     }
 
+    /**
+     * Each node reports all of its shards, whatever their index is. {@code _cat/shards} and {@code /_all/_stats} are refused
+     * if one index has a metadata block. In 7.17, the first also lacks hidden indices, and fails for a closed one with an alias.
+     */
     @Override
     public Reply<List<ShardCopy>> shardSizes() {
-        return client.ask(Request.getList(
-                        "/_cat/shards?format=json&bytes=b&master_timeout=3s&h=index,shard,prirep,state,node,store",
-                        ClusterJson.ShardRow.class,
-                        rows -> rows.stream()
-                                .flatMap(row -> row.copy().stream())
-                                .toList())
+        return client.ask(Request.get(
+                        "/_nodes/stats/indices/store?level=shards&timeout=10s&filter_path=_nodes,nodes.*.name," + SIZES,
+                        ClusterJson.Sizes.class,
+                        ClusterJson.Sizes::readable)
                 .as(Kind.TABLE));
     }
 

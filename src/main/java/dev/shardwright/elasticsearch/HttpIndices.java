@@ -48,9 +48,18 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
         return client.ask(request.as(kind).refusable(), names);
     }
 
-    /** Amazon's domains leave the settings of indices out of the cluster state. They answer them by another request. */
     @Override
     public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
+        return Outcome.then(list(expressions), list -> list.requiring(index -> true));
+    }
+
+    @Override
+    public Reply<Outcome<IndexList>> listIndices() {
+        return list(List.of());
+    }
+
+    /** Amazon's domains leave the settings of indices out of the cluster state. They answer them by another request. */
+    private Reply<Outcome<IndexList>> list(List<String> expressions) {
         String names = expressions.isEmpty() ? "_all" : ExactNameClient.encoded(expressions);
         String settings = "/" + names + "/_settings?master_timeout=3s&flat_settings=true&expand_wildcards=all"
                 + "&ignore_unavailable=false&allow_no_indices=true&filter_path=*.settings"
@@ -65,7 +74,7 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
                         .as(Kind.TABLE)
                         .refusable()),
                 listed -> listed.indices()
-                        .<Reply<Outcome<List<IndexDetails>>>>map(all -> Reply.answer(new Accepted<>(all)))
+                        .<Reply<Outcome<IndexList>>>map(all -> Reply.answer(new Accepted<>(all)))
                         .orElseGet(() -> client.ask(
                                 Request.getMap(settings, IndexJson.Indices.OnlySettings.class, listed.state()::with)
                                         .as(Kind.TABLE)
@@ -90,17 +99,9 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
                 .as(Kind.TABLE));
     }
 
-    /**
-     * The answer contains every index, also those without aliases. An empty answer is confirmed by a second request.
-     */
     @Override
     public Reply<List<AliasInfo>> aliases() {
-        String state = METADATA + IDENTITY + "metadata.indices.*.system,metadata.indices.*.aliases";
-        Request<List<AliasInfo>> none = Request.get(state, IndexJson.NoAliases.class, IndexJson.NoAliases::confirmed)
-                .as(Kind.TABLE);
-        return client.ask(Request.getMap("/_alias?expand_wildcards=all", IndexJson.Aliases.class, indices -> indices)
-                        .as(Kind.TABLE))
-                .then(indices -> indices.isEmpty() ? client.ask(none) : Reply.answer(IndexJson.Aliases.list(indices)));
+        return new AliasReader(client).read();
     }
 
     @Override

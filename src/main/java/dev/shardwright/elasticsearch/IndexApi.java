@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 public interface IndexApi {
 
     /**
-     * Indices, also hidden and closed ones.
+     * Indices, also hidden and closed ones. Fails if the settings of one of them cannot be read: use {@link #listIndices}
+     * for a decision that does not need all of them.
      *
      * @param expressions names, patterns with {@code *}, and exclusions with a leading {@code -}. Names of data streams
      *     and aliases mean their indices. An empty list means all. The server refuses more than some 3,000 characters.
@@ -25,10 +26,13 @@ public interface IndexApi {
      */
     Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions);
 
+    /** All indices, also those whose settings cannot be read. */
+    Reply<Outcome<IndexList>> listIndices();
+
     /** All data streams; none where the server does not support them. */
     Reply<List<DataStreamInfo>> dataStreams();
 
-    /** All aliases, also those of hidden and closed indices. */
+    /** All aliases, also those of data streams and of hidden and closed indices. */
     Reply<List<AliasInfo>> aliases();
 
     /** Makes all of these changes together, or none. */
@@ -131,8 +135,18 @@ public interface IndexApi {
      * An index or data stream of an alias.
      *
      * @param writeIndex whether writes to the alias go there; empty if not set: then they go to its only index
+     * @param known whether the server has reported {@code writeIndex}
      */
-    record AliasInfo(String alias, String index, Optional<Boolean> writeIndex) {}
+    record AliasInfo(String alias, String index, Optional<Boolean> writeIndex, boolean known) {
+        public AliasInfo(String alias, String index, Optional<Boolean> writeIndex) {
+            this(alias, index, writeIndex, true);
+        }
+
+        /** The index counts as the write index, so that it is protected like one. */
+        public static AliasInfo withUnknownWriteIndex(String alias, String index) {
+            return new AliasInfo(alias, index, Optional.of(true), false);
+        }
+    }
 
     /**
      * A data stream.

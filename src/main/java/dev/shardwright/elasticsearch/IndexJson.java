@@ -5,7 +5,6 @@ import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.ShardRecovery.Amount;
@@ -34,14 +33,14 @@ final class IndexJson {
                 String state,
                 Optional<Boolean> system,
                 Optional<List<String>> aliases,
-                Optional<FlatSettings> settings) {}
+                Optional<Fallible<FlatSettings>> settings) {}
 
         /**
          * The indices, if the answer has their settings.
          *
          * @param state the answer itself
          */
-        record Listed(Indices state, Optional<List<IndexDetails>> indices) {}
+        record Listed(Indices state, Optional<IndexList> indices) {}
 
         Listed listed() {
             Map<String, Index> all = metadata.indices.orElse(Map.of());
@@ -52,22 +51,27 @@ final class IndexJson {
         }
 
         /** Without the system indices that another answer does not have, because users cannot see some of these. */
-        List<IndexDetails> with(Map<String, OnlySettings> settings) {
-            List<IndexDetails> list = new ArrayList<>();
+        IndexList with(Map<String, OnlySettings> settings) {
+            List<IndexDetails> readable = new ArrayList<>();
+            List<IndexList.Unreadable> unreadable = new ArrayList<>();
             metadata.indices.orElse(Map.of()).forEach((name, index) -> {
-                boolean mayBeUnseen = name.startsWith(".") && !name.startsWith(".ds-");
-                require(settings.containsKey(name) || mayBeUnseen, "an index is missing in the list of settings");
-                if (settings.containsKey(name)) {
-                    list.add(details(name, index, settings.get(name).settings));
+                Fallible<IndexDetails> read = settings.containsKey(name)
+                        ? settings.get(name).settings.map(these -> details(name, index, these))
+                        : Fallible.invalid("the server does not show them");
+                boolean isUnseen = !settings.containsKey(name) && name.startsWith(".") && !name.startsWith(".ds-");
+                read.value().ifPresent(readable::add);
+                if (read.value().isEmpty() && !isUnseen) {
+                    unreadable.add(new IndexList.Unreadable(
+                            name, index.system.orElse(false), index.aliases.orElse(List.of()), read.problem()));
                 }
             });
-            return list;
+            return new IndexList(readable, unreadable);
         }
 
-        record OnlySettings(FlatSettings settings) {}
+        record OnlySettings(Fallible<FlatSettings> settings) {}
 
         private static IndexDetails details(String name, Index index, FlatSettings settings) {
-            require(index.state.equals("open") || index.state.equals("close"), "an index has an unknown state");
+            require(index.state.equals("open") || index.state.equals("close"), "the index is neither open nor closed");
             return new IndexDetails(
                     name,
                     settings.text("index.uuid"),
@@ -120,32 +124,6 @@ final class IndexJson {
                     .orElse(Map.of())
                     .forEach((name, stream) -> list.add(stream.of(name)));
             return list;
-        }
-    }
-
-    record Aliases(Map<String, Alias> aliases) {
-        record Alias(Optional<Boolean> isWriteIndex) {}
-
-        static List<AliasInfo> list(Map<String, Aliases> byIndex) {
-            List<AliasInfo> list = new ArrayList<>();
-            byIndex.forEach((index, of) ->
-                    of.aliases.forEach((name, alias) -> list.add(new AliasInfo(name, index, alias.isWriteIndex))));
-            return list;
-        }
-    }
-
-    /** The cluster state, which is read if an answer has no aliases. */
-    record NoAliases(AliasMetadata metadata) {
-        record AliasMetadata(String clusterUuid, Optional<Map<String, UnlistedIndex>> indices) {}
-
-        record UnlistedIndex(Optional<Boolean> system, Optional<JsonNode> aliases) {}
-
-        List<AliasInfo> confirmed() {
-            boolean missing = metadata.indices.orElse(Map.of()).values().stream()
-                    .anyMatch(index ->
-                            index.aliases.isPresent() && !index.system.orElse(false)); // users cannot see some of these
-            require(!missing, "an index is missing in the list of aliases");
-            return List.of();
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.shardwright.elasticsearch;
 
-import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.ShardCopy.State;
@@ -11,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The copies of shards in the cluster state. */
+/**
+ * The copies of shards in the cluster state. One copy that is not valid fails the whole table, because its node would look
+ * emptier than it is.
+ */
 record RoutingTable(Map<String, Index> indices) {
     /** The order of the server has no meaning and can change. */
     private static final Comparator<ShardCopy> ORDER = Comparator.comparing(ShardCopy::index)
@@ -47,13 +48,18 @@ record RoutingTable(Map<String, Index> indices) {
         List<ShardCopy> copies = new ArrayList<>();
         for (String index : indices.keySet()) {
             for (Copy copy : copiesOf(index)) {
-                require(isIdOrNull(copy.node) && isIdOrNull(copy.relocatingNode), "the node of a shard is missing");
-                Optional<String> node = name(copy.node.map(JsonNode::textValue), names);
-                Optional<String> relocatingTo = name(copy.relocatingNode.map(JsonNode::textValue), names);
                 require(
+                        index,
+                        isIdOrNull(copy.node) && isIdOrNull(copy.relocatingNode),
+                        "the node of a shard is missing");
+                Optional<String> node = name(index, copy.node.map(JsonNode::textValue), names);
+                Optional<String> relocatingTo = name(index, copy.relocatingNode.map(JsonNode::textValue), names);
+                require(
+                        index,
                         node.isPresent() == (copy.state != State.UNASSIGNED),
                         "a shard and its node contradict each other");
                 require(
+                        index,
                         copy.state != State.RELOCATING || relocatingTo.isPresent(),
                         "a relocating shard has no target node");
                 copies.add(new ShardCopy(
@@ -64,13 +70,19 @@ record RoutingTable(Map<String, Index> indices) {
         return copies;
     }
 
-    private static Optional<String> name(Optional<String> id, Map<String, Optional<String>> names) {
+    private static Optional<String> name(String index, Optional<String> id, Map<String, Optional<String>> names) {
         if (id.isEmpty()) {
             return id;
         }
         Optional<String> name = names.getOrDefault(id.get(), Optional.empty());
-        require(name.isPresent(), "the node of a shard is not in the list of nodes");
+        require(index, name.isPresent(), "the node of a shard is not in the list of nodes");
         return name;
+    }
+
+    private static void require(String index, boolean holds, String otherwise) {
+        if (!holds) {
+            throw new MalformedAnswerException(MalformedAnswerException.inIndex(index) + otherwise);
+        }
     }
 
     /** The field is null if a shard has no such node. */
@@ -82,6 +94,7 @@ record RoutingTable(Map<String, Index> indices) {
         List<IndexShards.Copy> copies = new ArrayList<>();
         for (Copy copy : copiesOf(index)) {
             require(
+                    index,
                     copy.state != State.UNASSIGNED || copy.unassignedInfo.isPresent(),
                     "the reason of an unassigned shard is missing");
             copies.add(new IndexShards.Copy(
@@ -97,6 +110,7 @@ record RoutingTable(Map<String, Index> indices) {
                             json -> ShardRecovery.source(json.path("type").textValue(), json))));
         }
         require(
+                index,
                 indices.get(index).shards.values().stream()
                         .allMatch(shard -> shard.stream().filter(Copy::primary).count() == 1),
                 "a shard does not have exactly one primary");
@@ -105,12 +119,13 @@ record RoutingTable(Map<String, Index> indices) {
     }
 
     private List<Copy> copiesOf(String index) {
-        require(indices.containsKey(index) && !indices.get(index).shards.isEmpty(), "an index has no shards");
+        require(index, indices.containsKey(index) && !indices.get(index).shards.isEmpty(), "it has no shards");
         List<Copy> copies = new ArrayList<>();
         indices.get(index).shards.forEach((number, shard) -> {
-            require(!shard.isEmpty(), "a shard has no copies");
+            require(index, !shard.isEmpty(), "a shard has no copies");
             for (Copy copy : shard) {
                 require(
+                        index,
                         copy.index.equals(index) && Integer.toString(copy.shard).equals(number),
                         "a shard is listed under another one");
                 copies.add(copy);

@@ -33,7 +33,15 @@ final class SnapshotJson {
             return new RepositoryInfo(
                     repository.type,
                     repository.uuid,
-                    repository.settings.map(SnapshotJson::texts).orElse(Map.of()));
+                    repository.settings.map(Repository::flat).orElse(Map.of()));
+        }
+
+        /** The server nests keys with dots, also with flat_settings. */
+        private static Map<String, String> flat(JsonNode settings) {
+            Map<String, String> flat = texts(settings);
+            settings.properties().forEach(group -> flat(group.getValue())
+                    .forEach((key, value) -> flat.put(group.getKey() + "." + key, value)));
+            return flat;
         }
     }
 

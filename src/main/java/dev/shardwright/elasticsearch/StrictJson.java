@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * Reads answers into records. It fails if a field is missing, null or of another type, and converts no values. A {@code
  * String} is a text that is not empty; an {@code int} or {@code long} is a count, so never negative. An {@code
  * Optional} may be missing, but not null; one that is marked as required must be there, and may be null. Fields that no
- * record names are ignored.
+ * record names are ignored. A {@link Fallible} part that is not valid does not fail the rest.
  *
  * @param <T> type of the answer
  */
@@ -65,6 +65,7 @@ final class StrictJson<T> {
                     .addDeserializer(Integer.class, INT)
                     .addDeserializer(long.class, LONG)
                     .addDeserializer(Long.class, LONG)
+                    .addDeserializer(Fallible.class, new FalliblePart(null))
                     .addDeserializer(Optional.class, new OptionalField(null, false)))
             .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // closing reads the rest of the body
             .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
@@ -141,7 +142,19 @@ final class StrictJson<T> {
                 .map(part -> part.getFrom() instanceof Map ? "*" : part.getFieldName())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("."));
-        return new MalformedAnswerException((path.isEmpty() ? "the body" : path) + " is missing or has the wrong type");
+        return new MalformedAnswerException(
+                index(mapping) + (path.isEmpty() ? "the body" : path) + " is missing or has the wrong type");
+    }
+
+    /** The beginning of a message about a part of one index. Only a search server has a map of indices. */
+    private static String index(JsonMappingException e) {
+        List<JsonMappingException.Reference> path = e.getPath();
+        for (int i = 1; i < path.size(); i++) {
+            if ("indices".equals(path.get(i - 1).getFieldName()) && path.get(i).getFrom() instanceof Map) {
+                return MalformedAnswerException.inIndex(path.get(i).getFieldName());
+            }
+        }
+        return "";
     }
 
     private static final class RequiredUnlessOptional extends JacksonAnnotationIntrospector {
@@ -171,6 +184,33 @@ final class StrictJson<T> {
                 return context.reportInputMismatch(this, "another kind of value");
             }
         };
+    }
+
+    /** The JSON of the part must be complete. It is in memory only until it is converted. */
+    private static final class FalliblePart extends JsonDeserializer<Fallible<?>> implements ContextualDeserializer {
+        private final JsonDeserializer<?> content;
+
+        FalliblePart(JsonDeserializer<?> content) {
+            this.content = content;
+        }
+
+        @Override
+        public JsonDeserializer<?> createContextual(DeserializationContext context, BeanProperty field)
+                throws JsonMappingException {
+            JavaType type = context.getContextualType().containedType(0);
+            return new FalliblePart(context.findContextualValueDeserializer(type, field));
+        }
+
+        @Override
+        public Fallible<?> deserialize(JsonParser json, DeserializationContext context) throws IOException {
+            try (JsonParser part = context.bufferAsCopyOfValue(json).asParserOnFirstToken()) {
+                try {
+                    return Fallible.of(content.deserialize(part, context));
+                } catch (JsonProcessingException e) {
+                    return Fallible.invalid(malformed(e).getMessage());
+                }
+            }
+        }
     }
 
     private static final class OptionalField extends JsonDeserializer<Optional<?>> implements ContextualDeserializer {

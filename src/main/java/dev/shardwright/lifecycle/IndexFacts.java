@@ -2,9 +2,12 @@ package dev.shardwright.lifecycle;
 
 import dev.shardwright.api.lifecycle.AgeSource;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
+import dev.shardwright.api.lifecycle.KeptIndex;
+import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.LifecycleApi.IndexPolicy;
 import dev.shardwright.elasticsearch.LifecycleApi.IndexSegments;
 import dev.shardwright.elasticsearch.LifecycleApi.NewestDate;
@@ -16,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,6 +35,7 @@ import java.util.stream.Collectors;
  * @param policies the policies of OpenSearch, by index
  * @param segments the segments of open indices that are blocked for writes
  * @param newest the newest date in open indices, if their age depends on it
+ * @param unreadable the selected indices about which something cannot be read. They are not in {@code indices}
  */
 record IndexFacts(
         List<IndexDetails> indices,
@@ -39,7 +44,8 @@ record IndexFacts(
         Map<String, Instant> rollovers,
         Map<String, Optional<String>> policies,
         Map<String, IndexSegments> segments,
-        Map<String, Instant> newest) {
+        Map<String, Instant> newest,
+        List<KeptIndex> unreadable) {
     private static final List<String> BLOCKS = List.of("index.blocks.write", "index.blocks.read_only");
     private static final String USUAL_FIELD = "@timestamp";
 
@@ -51,46 +57,68 @@ record IndexFacts(
         policies = Map.copyOf(policies);
         segments = Map.copyOf(segments);
         newest = Map.copyOf(newest);
+        unreadable = List.copyOf(unreadable);
     }
 
-    /** Reads them. Throws a WaitingException if the cluster does not answer completely. */
+    /** Reads them. Throws a WaitingException if the cluster does not answer. */
     static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec) {
-        List<IndexDetails> all = cluster.require(api -> api.indices(List.of()));
+        IndexList all = cluster.require(api -> api.listIndices());
         List<DataStreamInfo> streams = cluster.ask(api -> api.dataStreams());
-        List<IndexDetails> chosen = Selection.of(new Expressions(spec.indices()), all, streams, true).indices().stream()
-                .filter(index -> !index.name().startsWith(".")
-                        || stream(index.name(), streams).isPresent())
+        Selection selection = Selection.of(new Expressions(spec.indices()), all, streams, true);
+        Predicate<String> ofUsers =
+                name -> !name.startsWith(".") || stream(name, streams).isPresent();
+        List<IndexDetails> chosen = selection.indices().stream()
+                .filter(index -> ofUsers.test(index.name()))
                 .sorted(Comparator.comparing(IndexDetails::name))
                 .toList();
+        Map<String, KeptIndex> unreadable = new TreeMap<>();
+        selection.unreadable().stream()
+                .filter(index -> ofUsers.test(index.name()))
+                .forEach(index -> keep(unreadable, index.name(), LifecycleReason.DateUnknown, index.why()));
         if (chosen.isEmpty()) {
-            return new IndexFacts(chosen, streams, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
+            return new IndexFacts(
+                    chosen,
+                    streams,
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    List.copyOf(unreadable.values()));
         }
         List<String> dated = spec.age().from() == AgeSource.LastWrite ? names(chosen, IndexDetails::open) : List.of();
         List<String> optimized = spec.rules().optimizeAfter() == null
                 ? List.of()
                 : names(chosen, index -> index.open() && isBlocked(index));
         String field = Optional.ofNullable(spec.age().field()).orElse(USUAL_FIELD);
+        List<AliasInfo> aliases = cluster.ask(api -> api.aliases());
+        Map<String, Instant> rollovers = cluster.ask(api -> api.rollovers());
+        List<IndexPolicy> policies = cluster.require(api -> api.policies(names(chosen, index -> true)));
+        EachIndex<IndexSegments> segments =
+                EachIndex.ask(optimized, part -> cluster.require(api -> api.segments(part)));
+        EachIndex<NewestDate> dates =
+                EachIndex.ask(dated, part -> cluster.require(api -> api.newestDates(part, field)));
+        segments.failures()
+                .forEach((index, why) ->
+                        keep(unreadable, index, LifecycleReason.ChangeFailed, "its segments cannot be read: " + why));
+        dates.failures()
+                .forEach((index, why) ->
+                        keep(unreadable, index, LifecycleReason.DateUnknown, "its newest date cannot be read: " + why));
         return new IndexFacts(
-                chosen,
+                chosen.stream()
+                        .filter(index -> !unreadable.containsKey(index.name()))
+                        .toList(),
                 streams,
-                cluster.ask(api -> api.aliases()),
-                cluster.ask(api -> api.rollovers()),
-                byIndex(
-                        cluster.require(api -> api.policies(names(chosen, index -> true))),
-                        IndexPolicy::index,
-                        IndexPolicy::policy),
-                optimized.isEmpty()
-                        ? Map.of()
-                        : byIndex(
-                                cluster.require(api -> api.segments(optimized)),
-                                IndexSegments::index,
-                                segments -> segments),
-                dated.isEmpty()
-                        ? Map.of()
-                        : byIndex(
-                                cluster.require(api -> api.newestDates(dated, field)),
-                                NewestDate::index,
-                                NewestDate::date));
+                aliases,
+                rollovers,
+                byIndex(policies, IndexPolicy::index, IndexPolicy::policy),
+                byIndex(segments.answers(), IndexSegments::index, same -> same),
+                byIndex(dates.answers(), NewestDate::index, NewestDate::date),
+                List.copyOf(unreadable.values()));
+    }
+
+    private static void keep(Map<String, KeptIndex> kept, String index, LifecycleReason reason, String message) {
+        kept.put(index, new KeptIndex(index, reason.name(), message));
     }
 
     private static List<String> names(List<IndexDetails> indices, Predicate<IndexDetails> which) {

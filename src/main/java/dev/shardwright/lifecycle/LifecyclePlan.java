@@ -20,8 +20,9 @@ import java.util.function.Supplier;
  *
  * @param steps the changes, the earliest first. Those of one index come one after the other
  * @param kept the indices that match and are not changed
+ * @param unreadable those of them that cannot be read
  */
-record LifecyclePlan(List<Step> steps, List<KeptIndex> kept) {
+record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unreadable) {
     private static final Comparator<Step> EARLIEST = Comparator.comparing(Step::at)
             .thenComparing(Step::action)
             .thenComparing(step -> step.index().name());
@@ -43,8 +44,10 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept) {
             Map<String, Failure> failures,
             Instant now) {
         Planner planner = new Planner(spec, parsed, facts, requiredSnapshot, failures, now);
+        planner.kept.addAll(facts.unreadable());
         facts.indices().forEach(planner::plan);
-        return new LifecyclePlan(planner.steps.stream().sorted(EARLIEST).toList(), List.copyOf(planner.kept));
+        return new LifecyclePlan(
+                planner.steps.stream().sorted(EARLIEST).toList(), List.copyOf(planner.kept), facts.unreadable());
     }
 
     /** The next change that is due; empty if there is none. */

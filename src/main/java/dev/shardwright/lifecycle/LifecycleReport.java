@@ -84,13 +84,19 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .findFirst()
                 .map(step -> "; next: " + step + " at " + Timestamps.text(step.at()))
                 .orElse("; no change is planned");
+        String unreadable = plan.unreadable().isEmpty()
+                ? ""
+                : "; these indices cannot be read, see status.kept: " + names(plan.unreadable());
         return resource.getSpec().dryRun()
-                ? new State("True", LifecycleReason.DryRun, "nothing is changed, because spec.dryRun is true" + next)
+                ? new State(
+                        "True",
+                        LifecycleReason.DryRun,
+                        "nothing is changed, because spec.dryRun is true" + next + unreadable)
                 : new State(
                         "True",
                         LifecycleReason.Managing,
                         "the rules are applied" + next
-                                + waits.map(", which waits: "::concat).orElse(""));
+                                + waits.map(", which waits: "::concat).orElse("") + unreadable);
     }
 
     private static List<KeptIndex> kept(LifecyclePlan plan, LifecycleReason reason) {

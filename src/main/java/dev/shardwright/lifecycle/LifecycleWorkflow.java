@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.SnapshotInfo;
@@ -157,7 +158,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 .map(index -> index.reason())
                 .anyMatch(reason -> reason.equals(LifecycleReason.AwaitsSnapshot.name())
                         || reason.equals(LifecycleReason.NotInSnapshot.name()));
-        Duration longest = awaitsSnapshot ? SNAPSHOT : LATEST;
+        Duration usual = plan.unreadable().isEmpty() ? LATEST : RETRY;
+        Duration longest = awaitsSnapshot ? SNAPSHOT : usual;
         return quiet.or(() -> Stream.concat(
                                 plan.steps().stream().map(Step::at),
                                 failures.values().stream().map(Failure::until))
@@ -306,8 +308,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         if (deletion.isEmpty()) {
             return false;
         }
-        boolean exists = cluster.require(api -> api.indices(List.of())).stream()
-                .anyMatch(index -> index.uuid().equals(deletion.get().uuid()));
+        IndexList all = cluster.require(DataApi::listIndices);
+        boolean exists = all.readable().stream()
+                        .anyMatch(index -> index.uuid().equals(deletion.get().uuid()))
+                || all.unreadable().stream()
+                        .anyMatch(index -> index.name().equals(deletion.get().index()));
         if (!exists) {
             finishDeletion();
             return false;

@@ -17,7 +17,8 @@ final class WriteIndexRule {
                 .map("data stream "::concat);
         return stream.or(() -> facts.aliases().stream()
                 .filter(alias -> alias.index().equals(index) && isWritten(alias, facts.aliases()))
-                .map(alias -> "alias " + alias.alias())
+                .map(alias -> "alias " + alias.alias()
+                        + (alias.known() ? "" : ", whose write index cannot be read, possibly"))
                 .sorted()
                 .findFirst());
     }

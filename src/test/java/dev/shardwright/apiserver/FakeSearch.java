@@ -201,7 +201,6 @@ final class FakeSearch implements AutoCloseable {
         return switch (path[0]) {
             case "" ->
                 ok(Map.of("cluster_name", "fake", "cluster_uuid", "abc", "version", Map.of("number", "8.19.21")));
-            case "_alias" -> ok(byName(cluster.indices.keySet(), name -> Map.of("aliases", Map.of())));
             case "_cluster" -> cluster(path);
             case "_nodes" ->
                 ok(Map.of(
@@ -271,6 +270,7 @@ final class FakeSearch implements AutoCloseable {
                     settings.put("index.version.created", "" + index.createdVersion());
                     settings.put("index.number_of_shards", "" + index.shards());
                     settings.put("index.number_of_replicas", "" + index.replicas());
+                    settings.put("index.routing.allocation.initial_recovery._id", null); // as after a split in 7.17
                     return Map.of(
                             "state", index.open() ? "open" : "close", "aliases", index.aliases(), "settings", settings);
                 }));
@@ -393,6 +393,7 @@ final class FakeSearch implements AutoCloseable {
     private Answer index(String name, String what, JsonNode body) {
         List<String> names = List.of(name.split(","));
         return switch (what) {
+            case "_alias" -> ok(aliases(names));
             case "_block" ->
                 Answer.of(
                         cluster.blockWrites(name),
@@ -421,6 +422,19 @@ final class FakeSearch implements AutoCloseable {
                         cluster.operations(names),
                         all -> Map.of("_shards", SHARDS, "indices", byName(all.keySet(), i -> counted(all.get(i)))));
         };
+    }
+
+    /** The server lists no backing index here. */
+    private Object aliases(List<String> names) {
+        List<String> listed = cluster.indices.keySet().stream()
+                .filter(name -> names.contains(name) || (names.contains("*") && !name.startsWith(".")))
+                .filter(name -> cluster.streams.stream()
+                        .noneMatch(stream -> stream.all().contains(name)))
+                .toList();
+        return byName(listed, name -> {
+            Map<String, Boolean> aliases = cluster.indices.get(name).aliases;
+            return Map.of("aliases", byName(aliases.keySet(), alias -> Map.of("is_write_index", aliases.get(alias))));
+        });
     }
 
     private static Object counted(IndexOperations index) {

@@ -36,11 +36,12 @@ final class DetailAnswers {
             "cluster.routing.allocation.require._tier":"","cluster.routing.allocation.disk.watermark.low":"85%"}}""";
 
     static final String INDICES = """
-            {"two":{"settings":{"index.auto_expand_replicas":"0-1","index.number_of_replicas":"0",
+            {"metadata":{"cluster_uuid":"k3ozFkIASrq","indices":{
+            "two":{"settings":{"index.auto_expand_replicas":"0-1","index.number_of_replicas":"0",
             "index.routing.allocation.include._tier_preference":"data_hot","index.routing.allocation.require.box":"x",
             "index.version.created":"8537000"}},
             "one":{"settings":{"index.number_of_replicas":"1","index.auto_expand_replicas":"false",
-            "index.version.created":"7172999"}}}""";
+            "index.version.created":"7172999"}}}}}""";
 
     static final String DISKS = """
             {"nodes":{"vcePIDiyS0u":{"name":"a1","roles":["data_hot","master"],"fs":{"total":
@@ -49,11 +50,12 @@ final class DetailAnswers {
             "7fgxNn25SpG":{"name":"a3","roles":["data"]}}}""";
 
     static final String SHARD_SIZES = """
-            [{"index":"big","shard":"0","prirep":"p","state":"RELOCATING",
-            "node":"a1 -> 10.244.2.4 W7bNoHEnTAmE3U_HZn_Wtw a2","store":"2544292"},
-            {"index":"one","shard":"11","prirep":"r","state":"STARTED","node":"a2","store":"227"},
-            {"index":"one","shard":"1","prirep":"r","state":"INITIALIZING","node":"a2","store":null},
-            {"index":"two","shard":"0","prirep":"p","state":"UNASSIGNED","node":null,"store":null}]""";
+            {"_nodes":{"total":4,"successful":3,"failed":1},"nodes":{
+            "vcePIDiyS0u":{"name":"a1","indices":{"shards":{
+            "big":[{"0":{"routing":{"state":"RELOCATING","primary":true},"store":{"size_in_bytes":2544292}}}]}}},
+            "W7bNoHEnTAm":{"name":"a2","indices":{"shards":{
+            "one":[{"11":{"routing":{"state":"STARTED","primary":false},"store":{"size_in_bytes":227}}}]}}},
+            "7fgxNn25SpG":{"name":"a3"}}}""";
 
     static final String SHUTDOWNS = """
             {"nodes":[{"node_id":"vcePIDiyS0u","type":"RESTART","reason":"by hand","allocation_delay":"10m",

@@ -40,6 +40,15 @@ class HttpDataTest extends OneDataServerTest {
         assertThat(server.sent()).containsExactlyElementsOf(call.sent());
     }
 
+    /** The server ignores flat_settings here. */
+    @Test
+    void theSettingsOfARepositoryAreFlatAndWithoutNull() {
+        server.answers(200, """
+                {"r":{"type":"fs","settings":{"a":{"b":null,"c":"d"},"compress":null,"location":"r"}}}""");
+        assertThat(api.repository("r").asOptional().orElseThrow().orElseThrow().settings())
+                .isEqualTo(Map.of("a.c", "d", "location", "r"));
+    }
+
     @Test
     void aSnapshotWithoutIndicesExcludesAllIndices() {
         server.answers(200, "{\"accepted\":true}");

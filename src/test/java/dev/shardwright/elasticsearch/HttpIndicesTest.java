@@ -74,6 +74,23 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
+    void aSettingWithTheValueNullIsAbsent() {
+        server.answers(
+                200,
+                SnapshotAnswers.INDICES_8_19.replace(
+                        "\"index.uuid\"", "\"index.routing.allocation.require._id\":null,\"index.uuid\""));
+        assertThat(acceptedValue(api.indices(List.of()))).hasSize(2).allSatisfy(index -> assertThat(index.settings())
+                .doesNotContainKey("index.routing.allocation.require._id"));
+    }
+
+    @Test
+    void theFailureForAnUnreadableIndexNamesIt() {
+        server.answers(200, SnapshotAnswers.INDICES_8_19.replace("\"index.uuid\":\"u2\",", ""));
+        assertThat(failure(api.indices(List.of())).message())
+                .contains("the settings of index old cannot be read: index.uuid is missing");
+    }
+
+    @Test
     void parsesIndicesOfOtherServers() {
         server.answers(200, SnapshotAnswers.INDICES_7_10);
         IndexDetails amazon = acceptedValue(api.indices(List.of("a"))).getFirst();
@@ -155,22 +172,14 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
-    void anEmptyAliasResponseIsCheckedAgainstTheClusterState() {
-        server.answers(exchange -> TestServer.send(exchange, 200, noAliases(SnapshotAnswers.NO_INDICES)));
-        assertThat(api.aliases().asOptional().orElseThrow()).isEmpty();
-        assertThat(server.sent().getLast())
-                .isEqualTo("GET /_cluster/state/metadata?master_timeout=3s&filter_path=metadata.cluster_uuid,"
-                        + "metadata.indices.*.system,metadata.indices.*.aliases ");
-        server.answers(exchange -> TestServer.send(exchange, 200, noAliases(SnapshotAnswers.INDICES_8_19)));
-        assertThat(api.aliases().asOptional().orElseThrow())
-                .as("aliases of the server itself")
-                .isEmpty();
-        server.answers(exchange -> TestServer.send(exchange, 200, noAliases(SnapshotAnswers.INDICES_7_10)));
-        assertThat(failure(api.aliases()).problem()).isEqualTo(FailureKind.MALFORMED);
-    }
-
-    private String noAliases(String otherwise) {
-        return server.sent().getLast().startsWith("GET /_alias?") ? "{}" : otherwise;
+    void anUnreadableIndexIsListedBesideTheOthers() {
+        server.answers(200, SnapshotAnswers.INDICES_8_19.replace("\"index.uuid\":\"u2\"", "\"index.uuid\":2"));
+        IndexList list = acceptedValue(api.listIndices());
+        assertThat(list.readable()).extracting(IndexDetails::name).containsExactly(".kib.1");
+        assertThat(list.unreadable())
+                .containsExactly(new IndexList.Unreadable(
+                        "old", false, List.of(), "index.uuid is neither a string nor a list of strings"));
+        assertThat(acceptedValue(list.requiring(".kib.1"::equals))).isEqualTo(list.readable());
     }
 
     @Test

@@ -81,9 +81,11 @@ class HttpQueriesTest extends OneServerTest {
                                 Optional.of(8537000),
                                 Map.of("include._tier_preference", "data_hot", "require.box", "x")),
                         new IndexInfo("one", 1, false, Optional.of(7172999), Map.of()));
-        assertThat(answer("{}", HttpElasticsearch::indices)).isEmpty();
+        assertThat(answer(SnapshotAnswers.NO_INDICES, HttpElasticsearch::indices))
+                .isEmpty();
         assertThat(server.requests().getFirst())
-                .contains("expand_wildcards=all", "*.settings.index%5C.number_of_replicas,");
+                .startsWith("GET /_cluster/state/metadata?master_timeout=3s&flat_settings=true&filter_path=")
+                .contains("metadata.indices.*.settings.index%5C.number_of_replicas,");
     }
 
     @Test
@@ -102,7 +104,7 @@ class HttpQueriesTest extends OneServerTest {
                                 true,
                                 State.RELOCATING,
                                 Optional.of("a1"),
-                                Optional.of("a2"),
+                                Optional.empty(),
                                 Optional.of(2544292L)),
                         new ShardCopy(
                                 "one",
@@ -112,7 +114,8 @@ class HttpQueriesTest extends OneServerTest {
                                 Optional.of("a2"),
                                 Optional.empty(),
                                 Optional.of(227L)));
-        assertThat(answer("[]", HttpElasticsearch::shardSizes)).isEmpty();
+        assertThat(answer(DetailAnswers.NO_SUCH_NODES, HttpElasticsearch::shardSizes))
+                .isEmpty();
     }
 
     @Test

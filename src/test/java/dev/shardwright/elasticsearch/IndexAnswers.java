@@ -5,10 +5,11 @@ import java.util.Optional;
 
 /** Answers of several servers about indices, shortened. */
 final class IndexAnswers {
-    /** The response also lists an index without aliases. */
+    /** The responses of the cluster state and of the alias API, merged into one. It also has an index without aliases. */
     static final String ALIASES = """
             {"a":{"aliases":{"x":{"is_write_index":true},"y":{"filter":{"match_all":{}}}}},
-            "b":{"aliases":{"x":{"is_write_index":false}}},".c":{"aliases":{}}}""";
+            "b":{"aliases":{"x":{"is_write_index":false}}},"c":{"aliases":{}},
+            "metadata":{"cluster_uuid":"k3ozFkIASrq","aliases":{},"indices":{"a":{"aliases":["x","y"]}}}}""";
 
     static final String RECOVERIES_8_19 = """
             {"a":{"shards":[{"id":1,"type":"SNAPSHOT","stage":"INDEX","primary":true,

@@ -46,7 +46,19 @@ final class IndexCalls {
                                 + "metadata.data_stream.data_stream.*.system,"
                                 + "metadata.data_stream.data_stream.*.lifecycle ",
                         SnapshotAnswers.DATA_STREAMS),
-                slow("aliases", DataApi::aliases, "GET /_alias?expand_wildcards=all ", IndexAnswers.ALIASES),
+                new DataCall(
+                        "aliases",
+                        DataApi::aliases,
+                        List.of(
+                                "GET " + METADATA + "?master_timeout=3s&filter_path=metadata.cluster_uuid,"
+                                        + "metadata.indices.*.system,metadata.indices.*.aliases,"
+                                        + "metadata.indices.*.settings.index%5C.blocks%5C.metadata,"
+                                        + "metadata.data_stream.data_stream_aliases.*.data_streams,"
+                                        + "metadata.data_stream.data_stream_aliases.*.write_data_stream"
+                                        + "&flat_settings=true ",
+                                "GET /*,-.*/_alias?expand_wildcards=all "),
+                        IndexAnswers.ALIASES,
+                        true),
                 slow("refresh", api -> api.refresh(".ds-a b"), "POST /.ds-a%20b/_refresh ", SnapshotAnswers.REFRESHED),
                 slow("count", api -> api.count("a"), "GET /a/_count ", SnapshotAnswers.COUNTED),
                 slow(

@@ -88,8 +88,8 @@ class LargeClusterTest {
                 case "/_nodes/stats/fs" ->
                     nodes(out, ",\"fs\":{\"total\":{\"total_in_bytes\":9,\"available_in_bytes\":5}}");
                 case "/_nodes/http" -> nodes(out, ",\"version\":\"8.19.21\"");
-                case "/_all/_settings" -> settings(out);
-                case "/_cat/shards" -> sizes(out);
+                case "/_cluster/state/metadata" -> settings(out);
+                case "/_nodes/stats/indices/store" -> sizes(out);
                 default -> state(out);
             }
         }
@@ -138,23 +138,30 @@ class LargeClusterTest {
     }
 
     private static void settings(Writer out) throws IOException {
+        out.write("{\"metadata\":{\"cluster_uuid\":\"u\",\"indices\":");
         for (int i = 0; i < INDICES; i++) {
             out.write((i == 0 ? "{" : ",") + "\"" + index(i) + "\":{\"settings\":{\"index.number_of_replicas\":\"1\","
                     + "\"index.routing.allocation.include._tier_preference\":\"data_hot\","
                     + "\"index.version.created\":\"8537000\"}}");
         }
-        out.write("}");
+        out.write("}}}");
     }
 
     private static void sizes(Writer out) throws IOException {
-        for (int i = 0; i < INDICES; i++) {
-            out.write((i == 0 ? "[" : ",") + size(i, "p", i) + "," + size(i, "r", i + 1));
+        out.write("{\"_nodes\":{\"total\":" + NODES + ",\"successful\":" + NODES + ",\"failed\":0},\"nodes\":{");
+        for (int node = 0; node < NODES; node++) {
+            out.write((node == 0 ? "\"" : ",\"") + node(node) + "\":{\"name\":\"data-" + node
+                    + "\",\"indices\":{\"shards\":{");
+            for (int i = node; i < INDICES; i += NODES) {
+                out.write((i == node ? "" : ",") + size(i, true) + "," + size(Math.floorMod(i - 1, INDICES), false));
+            }
+            out.write("}}}");
         }
-        out.write("]");
+        out.write("}}");
     }
 
-    private static String size(int index, String prirep, int node) {
-        return "{\"index\":\"" + index(index) + "\",\"shard\":\"0\",\"prirep\":\"" + prirep
-                + "\",\"state\":\"STARTED\",\"node\":\"data-" + node % NODES + "\",\"store\":\"5368709120\"}";
+    private static String size(int index, boolean primary) {
+        return "\"" + index(index) + "\":[{\"0\":{\"routing\":{\"state\":\"STARTED\",\"primary\":" + primary
+                + "},\"store\":{\"size_in_bytes\":5368709120}}}]";
     }
 }

@@ -17,6 +17,7 @@ import dev.shardwright.elasticsearch.IndexApi.Documents;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.NewSnapshot;
@@ -341,7 +342,21 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
-        return accepted(indices.values().stream().map(FakeIndex::details).toList());
+        return Outcome.then(listIndices(), list -> list.requiring(index -> true));
+    }
+
+    @Override
+    public Reply<Outcome<IndexList>> listIndices() {
+        return accepted(new IndexList(
+                indices.values().stream()
+                        .filter(index -> index.unreadable.isEmpty())
+                        .map(FakeIndex::details)
+                        .toList(),
+                indices.values().stream()
+                        .flatMap(index -> index.unreadable.stream()
+                                .map(why -> new IndexList.Unreadable(
+                                        index.name, index.system, List.copyOf(index.aliases.keySet()), why)))
+                        .toList()));
     }
 
     @Override
@@ -353,7 +368,9 @@ public class FakeElasticsearch implements DataApi {
     public Reply<List<AliasInfo>> aliases() {
         return Reply.answer(indices.values().stream()
                 .flatMap(index -> index.aliases.entrySet().stream()
-                        .map(alias -> new AliasInfo(alias.getKey(), index.name, Optional.of(alias.getValue()))))
+                        .map(alias -> index.system || index.settings.containsKey("index.blocks.metadata")
+                                ? AliasInfo.withUnknownWriteIndex(alias.getKey(), index.name)
+                                : new AliasInfo(alias.getKey(), index.name, Optional.of(alias.getValue()))))
                 .toList());
     }
 
@@ -563,7 +580,22 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<IndexSegments>>> segments(List<String> names) {
-        return all(names, index -> Stream.of(new IndexSegments(index.name, index.shards.size(), index.segments, 1000)));
+        return Outcome.then(
+                unblocked(names, "index.blocks.metadata"),
+                done -> all(
+                        names,
+                        index -> Stream.of(new IndexSegments(index.name, index.shards.size(), index.segments, 1000))));
+    }
+
+    /** One index with this block is enough for the server to refuse a request for all of them. */
+    private Reply<Outcome<Done>> unblocked(List<String> names, String block) {
+        return names.stream()
+                .filter(name ->
+                        indices.containsKey(name) && indices.get(name).settings.containsKey(block))
+                .findFirst()
+                .<Reply<Outcome<Done>>>map(
+                        name -> refused(403, "cluster_block_exception", "index [" + name + "] blocked by: " + block))
+                .orElseGet(() -> accepted(new Done()));
     }
 
     @Override
@@ -580,6 +612,11 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<NewestDate>>> newestDates(List<String> names, String field) {
-        return all(names, index -> index.newest.map(date -> new NewestDate(index.name, date)).stream());
+        if (names.stream().map(indices::get).anyMatch(index -> index != null && !index.allShardsStarted())) {
+            return Reply.failure(FailureKind.SERVER_ERROR, "status 503 (search_phase_execution_exception)");
+        }
+        return Outcome.then(
+                unblocked(names, "index.blocks.read"),
+                done -> all(names, index -> index.newest.map(date -> new NewestDate(index.name, date)).stream()));
     }
 }

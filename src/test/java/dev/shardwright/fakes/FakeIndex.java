@@ -47,6 +47,9 @@ public final class FakeIndex {
     /** Why its documents cannot be read. */
     public Optional<FailureKind> problem = Optional.empty();
 
+    /** Why its settings cannot be read. */
+    public Optional<String> unreadable = Optional.empty();
+
     public long operations;
     /** The snapshot from which it was restored. */
     public Optional<ShardRecovery.Source> source = Optional.empty();

@@ -86,7 +86,7 @@ class LifecycleDisturbanceTest {
 
     /** If one of these requests fails, the operator cannot know whether it may delete the index. */
     private static final List<String> REQUIRED_REQUESTS = List.of(
-            "indices",
+            "listIndices",
             "dataStreams",
             "aliases",
             "rollovers",

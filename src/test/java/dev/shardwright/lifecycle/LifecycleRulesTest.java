@@ -38,7 +38,8 @@ class LifecycleRulesTest {
 
     private static IndexFacts facts(
             List<DataStreamInfo> streams, List<AliasInfo> aliases, Map<String, Instant> rollovers) {
-        return new IndexFacts(List.of(), streams, aliases, rollovers, Map.of(), Map.of(), Map.of("a", LATER));
+        return new IndexFacts(
+                List.of(), streams, aliases, rollovers, Map.of(), Map.of(), Map.of("a", LATER), List.of());
     }
 
     @Test
@@ -71,7 +72,14 @@ class LifecycleRulesTest {
         assertThat(PolicyRule.manager(index("a"), unknown))
                 .hasValueSatisfying(why -> assertThat(why).contains("not known"));
         IndexFacts known = new IndexFacts(
-                List.of(), List.of(stream), List.of(), Map.of(), Map.of("a", Optional.empty()), Map.of(), Map.of());
+                List.of(),
+                List.of(stream),
+                List.of(),
+                Map.of(),
+                Map.of("a", Optional.empty()),
+                Map.of(),
+                Map.of(),
+                List.of());
         assertThat(PolicyRule.manager(index("a"), known)).contains("the data stream s has a lifecycle of its own");
     }
 

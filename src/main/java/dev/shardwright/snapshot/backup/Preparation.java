@@ -51,7 +51,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
     private Map<String, IndexOrigin> origins(Selection selection) {
         Map<String, Set<String>> writers = new HashMap<>();
         cluster.ask(api -> Reply.answer(api.aliases().asOptional())).orElse(List.of()).stream()
-                .filter(alias -> alias.writeIndex().orElse(false))
+                .filter(alias -> alias.known() && alias.writeIndex().orElse(false))
                 .forEach(alias -> writers.computeIfAbsent(alias.index(), index -> new HashSet<>())
                         .add(alias.alias()));
         Map<String, IndexOrigin> origins = new HashMap<>();
@@ -97,6 +97,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
     /** An empty snapshot would look like a backup. A list that only excludes names can be empty. */
     private static boolean isNothing(Selection selection, SnapshotSpec spec) {
         return selection.indices().isEmpty()
+                && selection.unreadable().isEmpty()
                 && selection.missing().isEmpty()
                 && selection.system().isEmpty()
                 && spec.indices().stream().anyMatch(expression -> !expression.startsWith("-"))

@@ -47,6 +47,7 @@ final class SnapshotCounts {
                     };
             indices.put(index.name(), count.from(origins.get(index.name())));
         }
+        selection.unreadable().forEach(index -> indices.put(index.name(), IndexCount.uncounted(index.why())));
         return new Counts(name(resource), selection.names(), indices, now.toString());
     }
 

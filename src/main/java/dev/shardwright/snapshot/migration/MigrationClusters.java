@@ -11,6 +11,7 @@ import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.snapshot.clusters.ErrorText;
@@ -25,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The requests of a Migration to its two clusters. Without a complete answer, the workflow waits. */
 record MigrationClusters(TargetCluster source, TargetCluster target) {
@@ -58,19 +61,27 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         }
     }
 
-    /** Allows writes to all of these indices that exist and are blocked. */
+    /** Allows writes to all of these indices that exist and are blocked, or may be blocked. */
     void allowWrites(List<String> indices) {
         Set<String> ours = Set.copyOf(indices);
         source.require(api -> Outcome.then(
-                api.indices(List.of()),
+                api.listIndices(),
                 all -> allowWrites(
                         api,
-                        all.stream()
-                                .filter(index -> ours.contains(index.name()))
-                                .filter(index ->
-                                        Boolean.parseBoolean(index.settings().get(SourceIndices.BLOCK)))
-                                .map(IndexDetails::name)
+                        names(all, MigrationClusters::isBlocked)
+                                .filter(ours::contains)
                                 .toList())));
+    }
+
+    private static boolean isBlocked(IndexDetails index) {
+        return Boolean.parseBoolean(index.settings().get(SourceIndices.BLOCK));
+    }
+
+    /** The indices to which a condition applies, and those for which this is not known. */
+    private static Stream<String> names(IndexList all, Predicate<IndexDetails> condition) {
+        return Stream.concat(
+                all.readable().stream().filter(condition).map(IndexDetails::name),
+                all.unreadable().stream().map(IndexList.Unreadable::name));
     }
 
     /** If the cluster refuses the request for one index, the others are still opened. */
@@ -135,8 +146,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     Optional<String> findOnTarget(List<String> names) {
         return names.isEmpty()
                 ? Optional.empty()
-                : target.require(api -> api.indices(List.of())).stream()
-                        .map(IndexDetails::name)
+                : names(target.require(DataApi::listIndices), index -> true)
                         .filter(names::contains)
                         .sorted()
                         .findFirst();

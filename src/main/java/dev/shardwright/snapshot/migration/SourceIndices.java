@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.selection.Selection;
 import dev.shardwright.workflow.FailedException;
+import dev.shardwright.workflow.WaitingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,13 @@ record SourceIndices(List<String> indices, List<String> writable, List<String> c
     static final String BLOCK = "index.blocks.write";
     private static final List<String> BLOCKS = List.of(BLOCK, "index.blocks.read_only");
 
+    /** The workflow waits while a selected index cannot be read, because it is not known whether it accepts writes. */
     static SourceIndices of(Selection selection) {
+        if (!selection.unreadable().isEmpty()) {
+            throw new WaitingException(
+                    SnapshotReason.UnexpectedAnswer,
+                    "on the source, " + selection.unreadable().getFirst().message());
+        }
         return new SourceIndices(
                 names(selection, index -> true),
                 names(selection, SourceIndices::takesWrites),

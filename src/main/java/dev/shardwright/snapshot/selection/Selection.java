@@ -3,6 +3,8 @@ package dev.shardwright.snapshot.selection;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
+import dev.shardwright.elasticsearch.IndexList.Unreadable;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ServerIdentity;
@@ -19,17 +21,40 @@ import java.util.stream.Stream;
  * What a list of names selects on one cluster.
  *
  * @param names   indices and data streams to ask for by name; those that belong to a data stream are not listed again
- * @param indices every index in it, those of data streams included
+ * @param indices every readable index in it, those of data streams included
+ * @param unreadable the indices in it whose settings are not known. They are in {@code names} like all others
  * @param missing names that are listed and select nothing
  * @param system  names that are listed and stand for system indices, which the server stores only with their feature
  */
-public record Selection(List<String> names, List<IndexDetails> indices, List<String> missing, List<String> system) {
+public record Selection(
+        List<String> names,
+        List<IndexDetails> indices,
+        List<Unreadable> unreadable,
+        List<String> missing,
+        List<String> system) {
     private static final Pattern WITHOUT_FEATURES = Pattern.compile("7\\.([0-9]|1[01])\\..*");
+
+    /** What decides whether an index is selected. */
+    private record Candidate(String name, List<String> aliases, boolean hidden, boolean system) {
+        /** An index that may be hidden is selected, because it must not be missing in a backup. */
+        static List<Candidate> of(IndexList list) {
+            return Stream.concat(
+                            list.readable().stream()
+                                    .map(i -> new Candidate(
+                                            i.name(),
+                                            i.aliases(),
+                                            i.hidden(),
+                                            i.system().orElse(false))),
+                            list.unreadable().stream()
+                                    .map(i -> new Candidate(i.name(), i.aliases(), false, i.system())))
+                    .toList();
+        }
+    }
 
     /** Asks a cluster. */
     public static Reply<Outcome<Selection>> on(DataApi api, Expressions wanted) {
         return Outcome.then(
-                api.indices(List.of()),
+                api.listIndices(),
                 indices -> Outcome.then(
                         Outcome.accepted(api.dataStreams()),
                         streams -> Outcome.map(
@@ -38,8 +63,8 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
     }
 
     /** Elasticsearch since 7.12 refuses system indices by name. Other servers store them like any index. */
-    private static Reply<Boolean> hasFeatures(DataApi api, List<IndexDetails> indices) {
-        return indices.stream().noneMatch(Selection::isSystem)
+    private static Reply<Boolean> hasFeatures(DataApi api, IndexList indices) {
+        return Candidate.of(indices).stream().noneMatch(Candidate::system)
                 ? Reply.answer(false)
                 : api.identity()
                         .then(server -> Reply.answer(server.distribution() == ServerIdentity.Distribution.ELASTICSEARCH
@@ -47,7 +72,10 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
     }
 
     public List<String> streams() {
-        Set<String> named = indices.stream().map(IndexDetails::name).collect(Collectors.toSet());
+        Set<String> named = Stream.concat(
+                        indices.stream().map(IndexDetails::name),
+                        unreadable.stream().map(Unreadable::name))
+                .collect(Collectors.toSet());
         return names.stream().filter(name -> !named.contains(name)).toList();
     }
 
@@ -56,21 +84,26 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
      *
      * @param features whether the server stores system indices only with their feature: then no pattern selects them
      */
-    public static Selection of(
-            Expressions wanted, List<IndexDetails> indices, List<DataStreamInfo> streams, boolean features) {
+    public static Selection of(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
+        List<Candidate> indices = Candidate.of(list);
         return features
                 ? of(
                         wanted,
-                        indices.stream().filter(i -> !isSystem(i)).toList(),
+                        list,
+                        indices.stream().filter(i -> !i.system()).toList(),
                         streams.stream().filter(s -> !s.system()).toList(),
                         names(
-                                indices.stream().filter(Selection::isSystem).toList(),
+                                indices.stream().filter(Candidate::system).toList(),
                                 streams.stream().filter(DataStreamInfo::system).toList()))
-                : of(wanted, indices, streams, Set.of());
+                : of(wanted, list, indices, streams, Set.of());
     }
 
     private static Selection of(
-            Expressions wanted, List<IndexDetails> indices, List<DataStreamInfo> streams, Set<String> system) {
+            Expressions wanted,
+            IndexList list,
+            List<Candidate> indices,
+            List<DataStreamInfo> streams,
+            Set<String> system) {
         Set<String> ofAnyStream =
                 streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         List<DataStreamInfo> chosenStreams = streams.stream()
@@ -79,25 +112,29 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
         Set<String> ofChosenStreams =
                 chosenStreams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         Set<String> plain = wanted.plainNames().collect(Collectors.toSet());
-        Predicate<IndexDetails> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream));
-        List<IndexDetails> chosen = indices.stream()
+        Predicate<Candidate> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream));
+        Set<String> chosen = indices.stream()
                 .filter(i -> ofChosenStreams.contains(i.name()) || byName.test(i))
-                .toList();
+                .map(Candidate::name)
+                .collect(Collectors.toSet());
         List<String> names = Stream.concat(
                         chosenStreams.stream().map(DataStreamInfo::name),
-                        chosen.stream().map(IndexDetails::name).filter(n -> !ofChosenStreams.contains(n)))
+                        chosen.stream().filter(n -> !ofChosenStreams.contains(n)))
                 .sorted()
                 .toList();
         Set<String> unknown = new TreeSet<>(plain);
         unknown.removeAll(names(indices, streams));
         return new Selection(
                 names,
-                chosen,
+                list.readable().stream().filter(i -> chosen.contains(i.name())).toList(),
+                list.unreadable().stream()
+                        .filter(i -> chosen.contains(i.name()))
+                        .toList(),
                 unknown.stream().filter(n -> !system.contains(n)).toList(),
                 unknown.stream().filter(system::contains).toList());
     }
 
-    private static Set<String> names(List<IndexDetails> indices, List<DataStreamInfo> streams) {
+    private static Set<String> names(List<Candidate> indices, List<DataStreamInfo> streams) {
         Set<String> names = new HashSet<>();
         indices.forEach(i -> {
             names.add(i.name());
@@ -107,12 +144,8 @@ public record Selection(List<String> names, List<IndexDetails> indices, List<Str
         return names;
     }
 
-    private static boolean isSystem(IndexDetails index) {
-        return index.system().orElse(false);
-    }
-
-    private static boolean isHidden(IndexDetails index, Set<String> ofAnyStream) {
-        return index.hidden() || isSystem(index) || isDotted(index.name()) || ofAnyStream.contains(index.name());
+    private static boolean isHidden(Candidate index, Set<String> ofAnyStream) {
+        return index.hidden() || index.system() || isDotted(index.name()) || ofAnyStream.contains(index.name());
     }
 
     /** A data stream that a user has hidden stays in every backup: leaving it out must be the user's decision. */

@@ -96,6 +96,17 @@ class SnapshotWorkflowTest {
 
     private final World world = new World();
 
+    @Test
+    void anIndexWithUnreadableSettingsIsStoredAndNotCounted() {
+        world.addIndex("odd").unreadable = Optional.of("index.uuid is missing");
+        assertThat(world.run()).as(world.succeeded().getMessage()).isTrue();
+        assertThat(world.taken().indices).containsKeys("a", "odd");
+        assertThat(world.counts().indices().get("a").isCounted()).isTrue();
+        assertThat(world.counts().indices().get("odd").uncounted())
+                .isEqualTo("its settings cannot be read: index.uuid is missing");
+        assertThat(world.succeeded().getMessage()).contains("odd");
+    }
+
     private static void assertEnded(SnapshotWorld world, String status, String reason) {
         assertThat(world.run()).isTrue();
         assertThat(world.succeeded().getReason())

@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -48,6 +49,7 @@ class MigrationClustersTest {
         final Map<String, String> refusing = new HashMap<>();
         final List<String> done = new ArrayList<>();
         List<AliasInfo> aliases = List.of();
+        List<IndexList.Unreadable> unreadable = List.of();
 
         private <T> Reply<Outcome<T>> change(String what, String index, T value) {
             if (silent.contains(index)) {
@@ -61,22 +63,24 @@ class MigrationClustersTest {
         }
 
         @Override
-        public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
+        public Reply<Outcome<IndexList>> listIndices() {
             return silent.contains("indices")
                     ? Reply.failure(FailureKind.MALFORMED, "cut")
-                    : accepted(settings.entrySet().stream()
-                            .map(e -> new IndexDetails(
-                                    e.getKey(),
-                                    "u",
-                                    !closed.contains(e.getKey()),
-                                    false,
-                                    Optional.empty(),
-                                    8,
-                                    1,
-                                    0,
-                                    List.of(),
-                                    e.getValue()))
-                            .toList());
+                    : accepted(new IndexList(
+                            settings.entrySet().stream()
+                                    .map(e -> new IndexDetails(
+                                            e.getKey(),
+                                            "u",
+                                            !closed.contains(e.getKey()),
+                                            false,
+                                            Optional.empty(),
+                                            8,
+                                            1,
+                                            0,
+                                            List.of(),
+                                            e.getValue()))
+                                    .toList(),
+                            unreadable));
         }
 
         @Override
@@ -119,6 +123,19 @@ class MigrationClustersTest {
 
     private TargetCluster cluster(ClusterResolver.Lookup found) {
         return new TargetClusters(endpoint -> fake).at(() -> found, () -> {});
+    }
+
+    @Test
+    void anUnreadableIndexExistsMayBeBlockedAndStopsOnlyItsOwnMigration() {
+        fake.settings.put("a", Map.of());
+        fake.unreadable = List.of(new IndexList.Unreadable("odd", false, List.of(), "index.uuid is missing"));
+        assertThat(clusters.sourceIndices(List.of("a")).indices()).containsExactly("a");
+        assertThatExceptionOfType(WaitingException.class)
+                .isThrownBy(() -> clusters.sourceIndices(ALL))
+                .withMessageStartingWith("on the source, the settings of index odd cannot be read");
+        assertThat(clusters.findOnTarget(List.of("odd"))).contains("odd");
+        clusters.allowWrites(List.of("a", "odd"));
+        assertThat(fake.done).containsExactly("opens odd");
     }
 
     private static void assertWaits(SnapshotReason reason, ThrowingCallable request) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,8 @@ class SelectionTest {
                 "nothing-*        |                              |                                         |",
             })
     void aListSelectsIndicesAndDataStreams(String list, String names, String indices, String missing) {
-        Selection selection = Selection.of(new Expressions(split(list)), INDICES, STREAMS, true);
+        Selection selection =
+                Selection.of(new Expressions(split(list)), new IndexList(INDICES, List.of()), STREAMS, true);
         assertThat(selection.names()).containsExactlyElementsOf(split(names));
         assertThat(selection.indices().stream().map(IndexDetails::name))
                 .containsExactlyInAnyOrderElementsOf(split(indices));
@@ -62,9 +64,11 @@ class SelectionTest {
     @Test
     void patternsNeverSelectSystemIndicesOfElasticsearch() {
         Expressions everything = new Expressions(List.of("*", ".*"));
-        assertThat(Selection.of(everything, INDICES, STREAMS, true).names())
+        assertThat(Selection.of(everything, new IndexList(INDICES, List.of()), STREAMS, true)
+                        .names())
                 .containsExactly(".opendistro", "history", "logs", "orders", "orders-old");
-        assertThat(Selection.of(everything, INDICES, STREAMS, false).names())
+        assertThat(Selection.of(everything, new IndexList(INDICES, List.of()), STREAMS, false)
+                        .names())
                 .as("OpenSearch has no feature states")
                 .contains(".security-7", ".actions");
     }
@@ -72,7 +76,7 @@ class SelectionTest {
     @Test
     void listedSystemIndicesAreReported() {
         Expressions named = new Expressions(List.of("orders", ".security", ".actions", "gone"));
-        Selection selection = Selection.of(named, INDICES, STREAMS, true);
+        Selection selection = Selection.of(named, new IndexList(INDICES, List.of()), STREAMS, true);
         assertThat(selection.names()).containsExactly("orders");
         assertThat(selection.system()).containsExactly(".actions", ".security");
         assertThat(selection.missing()).containsExactly("gone");
@@ -80,5 +84,20 @@ class SelectionTest {
 
     private static List<String> split(String list) {
         return list == null ? List.of() : List.of(list.split(","));
+    }
+
+    @Test
+    void anUnreadableIndexIsSelectedLikeAnyOther() {
+        IndexList.Unreadable odd = new IndexList.Unreadable("odd", false, List.of("other"), "index.uuid is missing");
+        IndexList all = new IndexList(List.of(), List.of(odd));
+        for (String expression : List.of("odd", "o*", "other")) {
+            Selection selection = Selection.of(new Expressions(List.of(expression)), all, List.of(), true);
+            assertThat(selection)
+                    .isEqualTo(new Selection(List.of("odd"), List.of(), List.of(odd), List.of(), List.of()));
+            assertThat(selection.streams()).isEmpty();
+        }
+        assertThat(Selection.of(new Expressions(List.of("*", "-odd")), all, List.of(), true)
+                        .unreadable())
+                .isEmpty();
     }
 }
