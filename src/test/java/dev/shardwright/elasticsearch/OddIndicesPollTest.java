@@ -65,6 +65,13 @@ class OddIndicesPollTest extends OneServerTest {
                 .isEqualTo(new IndexInfo("odd", 0, false, Optional.of(7172999), Map.of("include.box", "a,b")));
     }
 
+    @Test
+    void theSettingOfPartiallyMountedIndicesIsRead() {
+        withSettings(USUAL + ",\"index.routing.allocation.disk.watermark.ignore\":\"true\"");
+        assertThat(details().indices().get("odd").allocation()).isEqualTo(Map.of("disk.watermark.ignore", "true"));
+        assertThat(server.sent()).anyMatch(request -> request.contains("index%5C.routing%5C.allocation%5C.*"));
+    }
+
     /** The server stores the text that the user has sent. */
     @Test
     void aNumberMayHaveASign() {

@@ -4,7 +4,7 @@ import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -64,13 +64,13 @@ final class SourceCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
+    public Reply<Outcome<IndexList>> listIndices() {
         lastList = clock.instant();
         writableThen = indices.values().stream()
                 .filter(FakeIndex::isWritable)
                 .map(index -> index.name)
                 .toList();
-        return super.indices(expressions);
+        return super.listIndices();
     }
 
     @Override
