@@ -20,6 +20,9 @@ public final class ClusterInUse {
     public static final String CLOSED = "archive-2025";
     public static final String HIDDEN = "history";
 
+    /** Its block makes requests for the settings, aliases or statistics of all indices fail. */
+    public static final String LOCKED = "locked";
+
     /** The data streams that the official image creates by itself. */
     public static final List<String> OWN_STREAMS = List.of(".logs-deprecation.elasticsearch-default", "ilm-history-7");
 
@@ -36,7 +39,7 @@ public final class ClusterInUse {
         this.api = api;
     }
 
-    /** Shrunk, hidden, closed and system indices, and data streams. A second call changes nothing. */
+    /** Shrunk, hidden, closed, blocked and system indices, and data streams. A second call changes nothing. */
     public static ClusterInUse fill(Cluster cluster) {
         ClusterInUse used = new ClusterInUse(cluster.elastic());
         if (!used.indices().has(CLOSED)) {
@@ -46,7 +49,9 @@ public final class ClusterInUse {
             used.shrinkIntoStream();
             used.index(HIDDEN, "{\"settings\": {\"index.hidden\": true, %s}, \"aliases\": {\"past\": {}}}");
             used.index(CLOSED, "{\"settings\": {%s}, \"aliases\": {\"archive\": {}}}");
+            used.index(LOCKED, "{\"settings\": {%s}}");
             used.awaitCopies();
+            used.api.send("PUT", "/" + LOCKED + "/_block/metadata", null);
             used.api.send("POST", "/" + CLOSED + "/_close", null);
             used.awaitCopies();
         }
@@ -64,7 +69,7 @@ public final class ClusterInUse {
     /** Asserts that all indices are there with their documents, aliases and states. */
     public void verify() {
         JsonNode indices = indices();
-        assertThat(indices.fieldNames()).toIterable().contains(".geoip_databases", ".security-7", SHRUNK);
+        assertThat(indices.fieldNames()).toIterable().contains(".geoip_databases", ".security-7", SHRUNK, LOCKED);
         assertThat(api.count(STREAM)).as("documents of the data stream").isEqualTo(2 * DOCUMENTS);
         assertThat(api.count("past")).as("documents of the hidden index").isEqualTo(DOCUMENTS);
         // The official image adds documents of its own to these.

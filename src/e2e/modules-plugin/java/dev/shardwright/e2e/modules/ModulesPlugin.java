@@ -15,15 +15,18 @@ import org.elasticsearch.Version;
 import org.elasticsearch.common.settings.Settings;
 import org.elasticsearch.index.analysis.TokenFilterFactory;
 import org.elasticsearch.index.analysis.TokenizerFactory;
+import org.elasticsearch.index.mapper.DataStreamTimestampFieldMapper;
+import org.elasticsearch.index.mapper.MetadataFieldMapper;
 import org.elasticsearch.indices.SystemIndexDescriptor;
 import org.elasticsearch.indices.analysis.AnalysisModule.AnalysisProvider;
 import org.elasticsearch.plugins.AnalysisPlugin;
+import org.elasticsearch.plugins.MapperPlugin;
 import org.elasticsearch.plugins.SystemIndexPlugin;
 import org.elasticsearch.rest.RestHandler;
 
 /** Registers what the official image has in the modules for node shutdown, data streams, geoip and analysis. */
 @SuppressWarnings({"rawtypes", "unchecked"})
-public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlugin, AnalysisPlugin {
+public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlugin, AnalysisPlugin, MapperPlugin {
     /** The types are raw, because ActionHandler has type parameters in some versions only. */
     @Override
     public List getActions() {
@@ -53,6 +56,14 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
             routes.add(new MapRoute(DataStreams.MODIFY, POST, "/_data_stream/_modify"));
         }
         return routes;
+    }
+
+    /** The server of 7.17 accepts no template for a data stream without this mapper. Later versions register it. */
+    @Override
+    public Map<String, MetadataFieldMapper.TypeParser> getMetadataMappers() {
+        return Version.CURRENT.major >= 8
+                ? Map.of()
+                : Map.of(DataStreamTimestampFieldMapper.NAME, DataStreamTimestampFieldMapper.PARSER);
     }
 
     @Override
