@@ -24,6 +24,7 @@ public final class Reconciliation {
     private final Planning planning;
     private final PollPolicy polls = new PollPolicy();
     private final CapacityWatch capacity = new CapacityWatch();
+private final UnreadyWatch unready = new UnreadyWatch();
 
     /** Manages the credentials of a cluster. */
     public interface CredentialsSource {
@@ -59,12 +60,12 @@ public final class Reconciliation {
                 credentials,
                 failures,
                 pollMode,
-                capacity.of(cluster, seen, plan, now),
+                capacity.of(cluster, seen, plan, now), unready.of(ResourceID.fromResource(cluster), seen, plan, now),
                 now);
     }
 
     void forget(ResourceID id) {
         polls.forget(id);
-        capacity.forget(id);
+        capacity.forget(id); unready.forget(id);
     }
 }

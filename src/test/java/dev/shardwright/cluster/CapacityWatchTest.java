@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
@@ -56,7 +57,7 @@ class CapacityWatchTest {
         Plan plan = Planner.plan(cluster, seen, now);
         Optional<CapacityRisk> risk = watch.of(cluster, seen, plan, now);
         status = Optional.of(StatusReport.of(new ReconcileResult(
-                cluster, seen, plan, List.of(), Fixtures.noCredentials(), List.of(), PollMode.STEADY, risk, now)));
+                cluster, seen, plan, List.of(), Fixtures.noCredentials(), List.of(), PollMode.STEADY, risk, Map.of(), now)));
         return Conditions.find(status.get().conditions(), "CapacityAtRisk");
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.Autoscaling;
@@ -51,7 +52,7 @@ class DiskPollPolicyTest {
                         Fixtures.noCredentials(),
                         List.of(),
                         PollMode.STEADY,
-                        Optional.empty(),
+                        Optional.empty(), Map.of(),
                         now));
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.AutoscalingStatus;
@@ -34,7 +35,7 @@ class RequeuePolicyTest {
                 Fixtures.noCredentials(),
                 List.of(),
                 PollMode.STEADY,
-                Optional.empty(),
+                Optional.empty(), Map.of(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report).filter(Duration.ofSeconds(1)::equals))
                 .matches(after -> after.isPresent() == soon);
@@ -92,7 +93,7 @@ class RequeuePolicyTest {
                 Fixtures.noCredentials(),
                 List.of(),
                 PollMode.STEADY,
-                Optional.empty(),
+                Optional.empty(), Map.of(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report))
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
@@ -133,7 +134,7 @@ class RequeuePolicyTest {
                 Fixtures.noCredentials(),
                 List.of(),
                 PollMode.STEADY,
-                Optional.empty(),
+                Optional.empty(), Map.of(),
                 Fixtures.NOW);
         return new RequeuePolicy().after(new ResourceID("es", "ns"), report);
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation;
 
+import java.util.function.Consumer;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -41,17 +42,32 @@ final class ScriptRunner {
 
     /** Runs a scripted story with the random numbers of a seed. */
     static Simulation.Result run(ScriptedStory story, long seed, ReconciliationFactory factory, boolean traced) {
+return run(story.first(), story.script(), seed, factory, traced);
+}
+
+/** Runs a script with several seeds, on a cluster that has converged and has the node shutdown API. */
+static void succeeds(String first, int seeds, Consumer<ScriptRunner> script) {
+Consumer<ScriptRunner> start = d -> { d.world.api().offerShutdowns(); d.settle(); };
+for (int seed = 1; seed <= seeds; seed++) {
+Optional<Throwable> failure = run(first, start.andThen(script), seed, ReconciliationFactory.REAL, false).failure();
+if (failure.isPresent()) { throw new AssertionError("with seed " + seed + ": " + failure.get(), failure.get()); }
+}
+}
+
+private static Simulation.Result run(String first, Consumer<ScriptRunner> script, long seed, ReconciliationFactory factory, boolean traced) {
         SeededRandom random = new SeededRandom(seed);
-        World world = new World(random.split(), spec(story.first()), random.percent(60), factory, traced);
+        World world = new World(random.split(), spec(first), random.percent(60), factory, traced);
         ScriptRunner runner = new ScriptRunner(world);
         return Simulation.Result.of(world, () -> {
             world.operator().start();
-            story.script().accept(runner);
+            script.accept(runner);
             runner.loop.end();
         });
     }
 
-    /** Advances the clock until the cluster has converged. */
+    World world() { return world; }
+
+/** Advances the clock until the cluster has converged. */
     void settle() {
         loop.settle();
     }

@@ -287,8 +287,8 @@ enum ScriptedStory {
     }
 
     /** Builds a spec from pools such as {@code master: 3} and more lines. A pool's name also gives its roles. */
-    private static String spec(String pools, String... more) {
-        StringBuilder yaml = new StringBuilder("version: 8.19.4\nnodePools:\n");
+    static String spec(String pools, String... more) {
+        StringBuilder yaml = new StringBuilder("version: 8.19.10\nnodePools:\n");
         for (String pool : pools.split(", ", -1)) {
             String[] parts = pool.split(": ", -1);
             yaml.append("- {name: %s, replicas: %s, roles: [%s], storage: {size: 1Gi}}\n"

@@ -57,12 +57,14 @@ public final class PlanExecutor {
 
     private List<ApplyFailure> steps(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         if (!plan.mayAct()) {
+removeShutdowns(cluster, plan);
             return plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : List.of();
         }
         PoolObjects pools = new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
         List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
         if (!failures.isEmpty()) {
-            if (plan.mayMaintain()) {
+removeShutdowns(cluster, plan);
+ if (plan.mayMaintain()) {
                 failures.addAll(maintain(cluster, seen, plan, credentials));
             }
             return List.copyOf(failures);
@@ -94,7 +96,11 @@ public final class PlanExecutor {
         return List.copyOf(failures);
     }
 
-    /** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
+    private void removeShutdowns(ElasticCluster cluster, Plan plan) {
+if (!plan.shutdownRemovals().isEmpty()) { elasticsearch.request(ResourceID.fromResource(cluster), plan.shutdownRemovals()); }
+}
+
+/** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
     private List<ApplyFailure> maintain(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         List<ApplyFailure> failures = new ArrayList<>();
         secrets(failures, cluster, credentials);

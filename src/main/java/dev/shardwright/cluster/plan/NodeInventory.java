@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
@@ -119,8 +120,7 @@ final class NodeInventory {
                 condition,
                 pod,
                 claim,
-                member,
-                zone(pod),
+                member, member.flatMap(this::shutdown), zone(pod),
                 idle);
     }
 
@@ -203,7 +203,14 @@ final class NodeInventory {
         return roles;
     }
 
-    private Optional<String> zone(Optional<Pod> pod) {
+    private Optional<Shutdowns.Entry> shutdown(ElasticsearchFacts.Node member) {
+return seen.elasticsearch().known().flatMap(ElasticsearchFacts.Known::details).stream()
+.flatMap(ShutdownPlanner::registrations)
+.filter(entry -> entry.nodeId().equals(member.id()))
+.findFirst();
+}
+
+private Optional<String> zone(Optional<Pod> pod) {
         return pod.map(p -> p.getSpec().getNodeName()).map(seen.zones()::get);
     }
 

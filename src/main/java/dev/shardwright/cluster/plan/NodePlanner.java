@@ -96,6 +96,8 @@ final class NodePlanner {
                 Comparator.comparing(NodeView::isMasterEligible).thenComparing(downwards);
         Comparator<NodeView> changing = Comparator.comparing(NodeView::isMasterEligible)
                 .thenComparing(s::isElectedMaster)
+// Its registration makes it unready, so it would block any node that took its turn.
+.thenComparing(n -> !n.isRegistered())
                 // It is already unavailable to clients.
                 .thenComparing(n -> n.condition().state() != State.Unready)
                 .thenComparing(NodePlanner::tier)

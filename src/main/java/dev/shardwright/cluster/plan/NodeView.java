@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -23,6 +25,8 @@ import java.util.Set;
  * @param condition the state of its pod; Member only if the last answer of Elasticsearch lists the node
  * @param claim its volume claim
  * @param member the data from Elasticsearch; empty if Elasticsearch does not list the node or did not answer
+ * @param shutdown its shutdown registration, by the operator or another client; empty if it has none, if Elasticsearch
+ *     does not list the node, or if the registrations were not read
  * @param zone its zone; empty if the spec has no zones
  * @param idle whether Elasticsearch does not run in its pod and will not start there without a change. For a node that
  *     must be removed, also whether it never ran
@@ -38,7 +42,8 @@ public record NodeView(
         Optional<Pod> pod,
         Optional<PersistentVolumeClaim> claim,
         Optional<ElasticsearchFacts.Node> member,
-        Optional<String> zone,
+        Optional<Shutdowns.Entry> shutdown,
+Optional<String> zone,
         boolean idle) {
     boolean is(Intent wanted) {
         return intent == wanted;
@@ -54,7 +59,29 @@ public record NodeView(
                 && (condition.state() == State.Member || (condition.state() == State.Unready && intent != Intent.Keep));
     }
 
-    boolean isMasterEligible() {
+    /** Whether Elasticsearch lists the node, and its container runs, but the readiness probe fails. */
+public boolean isListedButUnready() {
+return member.isPresent() && pod.filter(p -> NodeCondition.of(p).state() == State.Joining).isPresent();
+}
+
+/** Whether the operator has registered its restart. */
+boolean isRegistered() { return shutdown.filter(ShutdownPlanner::isOurs).isPresent(); }
+
+/** The registration that keeps the pod unready: it closes the readiness port. A probe with a command ignores it. */
+Optional<Shutdowns.Entry> unreadyBecauseOf() {
+return shutdown.filter(entry -> isListedButUnready() && !isProbedByCommand());
+}
+
+/** Whether a shutdown registration of another client keeps the pod unready. */
+public boolean isKeptUnreadyByOthers() { return unreadyBecauseOf().isPresent() && !isRegistered(); }
+
+private boolean isProbedByCommand() {
+return pod.stream().flatMap(p -> p.getSpec().getContainers().stream())
+.filter(c -> Names.CONTAINER.equals(c.getName()))
+.anyMatch(c -> c.getReadinessProbe() != null && c.getReadinessProbe().getExec() != null);
+}
+
+boolean isMasterEligible() {
         return roles.contains("master");
     }
 

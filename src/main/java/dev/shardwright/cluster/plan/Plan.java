@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param paused whether the user paused the cluster
  * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion or shutdown registration of the
  *     operator
+ * @param readsShutdowns whether the next polls must read the shutdown registrations; empty if the facts do not show it
  * @param evictionsAllowed whether Kubernetes may evict a node; empty if Elasticsearch was not asked yet
  */
 public record Plan(
@@ -32,7 +33,7 @@ public record Plan(
         List<ElasticsearchStep> elasticsearchSteps,
         List<Problem> problems,
         boolean paused,
-        boolean nothingLeftBehind,
+        boolean nothingLeftBehind, Optional<Boolean> readsShutdowns,
         Optional<Boolean> evictionsAllowed) {
 
     /** Whether objects may be changed in this reconcile. */
@@ -45,7 +46,12 @@ public record Plan(
         return bootstrap.problem().isEmpty() && bootstrap.state() == BootstrapStatus.State.Complete && !paused;
     }
 
-    /** Whether every node is as required and no change is in progress. */
+    /** The steps that are taken even if the spec is not applied: a registered restart keeps a pod unready. */
+public List<ElasticsearchStep> shutdownRemovals() {
+return elasticsearchSteps.stream().filter(ElasticsearchStep.ForgetShutdown.class::isInstance).toList();
+}
+
+/** Whether every node is as required and no change is in progress. */
     public boolean isSettled() {
         return bootstrap.isOver()
                 && actions.isEmpty()

@@ -38,7 +38,16 @@ final class ConditionMessages {
         return report.missing().isEmpty() ? "" : "; nodes: " + of(report.missing());
     }
 
-    /** Why there are no current facts from Elasticsearch. */
+    /** Nodes that are in the cluster, but whose pods do not become ready. */
+static String unready(List<NodePlan> nodes, ReconcileResult report) {
+return "Elasticsearch lists these nodes, but their pods do not become ready: "
++ ShortList.of(nodes.stream().map(ConditionMessages::of).toList(), MOST_NODES)
++ report.seen().elasticsearch().stepFailure().map(f -> ". " + f.message().replaceAll("\\.$", "")).orElse("")
++ ". See the failed probe in kubectl describe pod " + nodes.getFirst().node()
++ ", the lines about readiness in its log, and GET /_nodes/shutdown. If they show no cause, delete the pod of the elected master, or this pod";
+}
+
+/** Why there are no current facts from Elasticsearch. */
     static String of(PollFailure pollFailure) {
         String since = " since " + pollFailure.since().truncatedTo(ChronoUnit.SECONDS) + ": ";
         return switch (pollFailure.problem()) {

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import java.util.Map;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param pollMode how often Elasticsearch is polled from now on: {@code STEADY} only when a poll has shown that nothing
  *     of a change is left in it
  * @param capacity whether the disks are large enough; empty if it is not known
+ * @param unreadySince by node: since when Elasticsearch lists it while its pod is not ready
  */
 public record ReconcileResult(
         ElasticCluster cluster,
@@ -40,7 +42,7 @@ public record ReconcileResult(
         Credentials credentials,
         List<ApplyFailure> failures,
         PollMode pollMode,
-        Optional<CapacityRisk> capacity,
+        Optional<CapacityRisk> capacity, Map<String, Instant> unreadySince,
         Instant now) {
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.kubernetes.Conditions;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.ConditionReason;
@@ -28,7 +29,10 @@ final class StalledCondition {
     /** If kept volumes do not lead to an elected master within this time, waiting does not help. */
     private static final Duration INSPECTION = Duration.ofMinutes(5);
 
-    /** If one of these rules blocks a node, waiting does not help. */
+    /** A node that has joined the cluster is normally ready some seconds later. */
+private static final Duration READINESS = Duration.ofMinutes(2);
+
+/** If one of these rules blocks a node, waiting does not help. */
     private static final Map<NodeRule, ConditionReason> FOR_PEOPLE_TO_DECIDE = Map.of(
             NodeRule.NoRoomForShards, ConditionReason.NoRoomForShards,
             NodeRule.OnlyCopyOfShard, ConditionReason.OnlyCopyOfShard,
@@ -69,7 +73,11 @@ final class StalledCondition {
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
-        Optional<NodePlan> deadlocked = report.plan().nodes().stream()
+        Optional<NodePlan> registered = report.missing().stream().filter(n -> n.view().isKeptUnreadyByOthers()).findFirst();
+if (registered.isPresent()) {
+return condition(report, ConditionReason.ShutdownRegistered, registered.get().node() + ": " + registered.get().message());
+}
+Optional<NodePlan> deadlocked = report.plan().nodes().stream()
                 .filter(n ->
                         n.blockedBy().filter(FOR_PEOPLE_TO_DECIDE::containsKey).isPresent())
                 .findFirst();
@@ -90,7 +98,9 @@ final class StalledCondition {
         if (!unschedulable.isEmpty()) {
             return condition(report, ConditionReason.NodesUnschedulable, ConditionMessages.of(unschedulable));
         }
-        return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.message()))
+        List<NodePlan> unready = report.missing().stream().filter(n -> staysUnready(report, n)).toList();
+if (!unready.isEmpty()) { return condition(report, ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report)); }
+return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.message()))
                 .orElseGet(() -> condition(report, ConditionReason.NoActionNeeded, "no action needed"));
     }
 
@@ -103,7 +113,8 @@ final class StalledCondition {
                 .filter(n -> n.state() == NodeCondition.State.Scheduling)
                 .flatMap(n -> report.seen().pod(n.node()).stream())
                 .flatMap(pod -> created(pod).map(at -> at.plus(GRACE_PERIOD)).stream());
-        return Stream.concat(inspection, unscheduled);
+        Stream<Instant> unready = report.unreadySince().values().stream().map(since -> since.plus(READINESS));
+return Stream.of(inspection, unscheduled, unready).flatMap(moments -> moments);
     }
 
     private static Condition condition(ReconcileResult report, ConditionReason reason, String message) {
@@ -118,7 +129,14 @@ final class StalledCondition {
                         .isPresent();
     }
 
-    private static boolean isUnschedulable(ReconcileResult report, NodePlan node) {
+    /** A restart of the operator loses the times, but not what the condition already says. */
+private static boolean staysUnready(ReconcileResult report, NodePlan node) {
+Instant since = report.unreadySince().get(node.node());
+boolean reported = Conditions.find(report.cluster(), ConditionType.Stalled.name()).filter(ConditionReason.NodesNotReady::isOf).isPresent();
+return since != null && (reported || since.isBefore(report.now().minus(READINESS)));
+}
+
+private static boolean isUnschedulable(ReconcileResult report, NodePlan node) {
         return node.state() == NodeCondition.State.Scheduling
                 && report.seen()
                         .pod(node.node())

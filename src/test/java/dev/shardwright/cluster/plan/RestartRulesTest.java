@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
@@ -321,14 +322,22 @@ class RestartRulesTest {
         assertThat(registered.steps()).isEmpty();
     }
 
-    private static Entry ours(String node) {
+    @Test
+void registeredNodeKeepsItsTurnAlthoughTheRegistrationMakesItUnready() {
+for (UnaryOperator<Pods> state : List.<UnaryOperator<Pods>>of(Pods::ready, Pods::running)) {
+Scene scene = scene().pod("es-data-0", state).answers(a -> a.shutdowns(ours("es-data-0")));
+assertThat(scene.replaced()).containsExactly("es-data-0");
+assertThat(scene.steps()).isEmpty();
+}
+}
+
+private static Entry ours(String node) {
         return new Entry(Answer.id(node), "RESTART", REASON);
     }
 
     @Test
     void registrationOfAnotherNodeClientOrTypeDoesNotCount() {
-        for (Entry entry : List.of(
-                ours("es-data-0"),
+        for (Entry entry : List.of(ours("es-master-1"),
                 new Entry("id-es-data-2", "restart", "maintenance"),
                 new Entry("id-es-data-2", "remove", REASON))) {
             assertThat(scene().answers(a -> a.shutdowns(entry)).blockedBy("es-data-2"))
@@ -348,6 +357,10 @@ class RestartRulesTest {
     static Stream<Arguments> leftBehind() {
         return Stream.of(
                 left("its node is back", s -> {}),
+left("its node is back, but not ready", s -> s.pod("es-data-2", Pods::running)),
+left("the cluster is paused", s -> s.changed().wantsWith("paused: true")),
+left("the spec is not valid", s -> s.wantsWith("config: {node.roles: [data]}")),
+left("a rule blocks its restart now", s -> s.changed().pod("es-data-2", Pods::running).answers(a -> a.shards("logs/0: es-data-2"))),
                 left("its node is to be removed", s -> s.wants(MASTERS, "data 2 data")
                         .answers(a -> a.setting("enable", "none").shards("x/0: es-data-2 es-data-0"))),
                 left("its node is not the next one", s -> s.changed().pod("es-data-0", Pods::running)),
@@ -377,7 +390,7 @@ class RestartRulesTest {
                 left(
                         "its pod is terminating",
                         s -> s.pod("es-data-2", p -> p.ready().leaving())),
-                left("its node is coming back", s -> s.pod("es-data-2", Pods::running)),
+                left("its node is listed with the previous pod", s -> s.pod("es-data-2", Pods::running).answers(a -> a.inPod("es-data-2", "previous"))),
                 left("its node is down", s -> s.away("es-data-2")),
                 left(
                         "another client created it",

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import java.util.Map;
 import static dev.shardwright.cluster.Fixtures.MASTERS;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
@@ -394,6 +395,6 @@ class StatusReportTest {
         Plan plan = Planner.plan(of, world.observe(), now);
         PollMode mode = plan.nothingLeftBehind() ? PollMode.STEADY : PollMode.ACTIVE;
         return new ReconcileResult(
-                of, world.observe(), plan, List.of(), Fixtures.noCredentials(), failures, mode, Optional.empty(), now);
+                of, world.observe(), plan, List.of(), Fixtures.noCredentials(), failures, mode, Optional.empty(), Map.of(), now);
     }
 }

@@ -33,7 +33,7 @@ public final class SimApi implements ElasticsearchApi {
     private final Trace trace;
     private final SimElasticsearch cluster;
     private final Answers answers;
-    private final boolean knowsShutdowns;
+    private boolean knowsShutdowns;
     private List<String> endpoints = List.of();
     private int failures;
     private int gaps;
@@ -75,7 +75,10 @@ public final class SimApi implements ElasticsearchApi {
         return knowsShutdowns;
     }
 
-    /** Sets the nodes that receive the requests. */
+    /** From now on, the version has the node-shutdown API. */
+public void offerShutdowns() { knowsShutdowns = true; }
+
+/** Sets the nodes that receive the requests. */
     public void ask(List<String> nodes) {
         endpoints = List.copyOf(nodes);
     }

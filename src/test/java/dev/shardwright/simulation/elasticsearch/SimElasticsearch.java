@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.elasticsearch;
 
+import java.util.HashSet;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
@@ -27,7 +28,9 @@ public final class SimElasticsearch {
     private final Set<EsNode> members = new LinkedHashSet<>();
     private final Set<EsNode> missed = new LinkedHashSet<>(); // stopped, and detected as failed
     private final Set<EsNode> ready = new LinkedHashSet<>();
-    private final Formation formation;
+    private final Set<EsNode> probedByPort = new HashSet<>();
+private final Set<EsNode> brokenProbes = new HashSet<>();
+private final Formation formation;
     private BiConsumer<EsNode, Boolean> readiness = (node, is) -> {};
     private Optional<EsNode> master = Optional.empty();
     private boolean committed;
@@ -58,7 +61,16 @@ public final class SimElasticsearch {
         soon(300, 2_500);
     }
 
-    /** Stops a process gracefully. The other nodes detect this within a second. */
+    /** The kubelet probes the readiness port of this process, instead of asking it for the master. */
+public void probeByPort(EsNode node) { probedByPort.add(node); }
+
+/** Makes the readiness probe of a process fail or work again, although the process stays in the cluster. */
+public void breakProbe(EsNode node, boolean broken) {
+if (broken) { brokenProbes.add(node); } else { brokenProbes.remove(node); }
+touched();
+}
+
+/** Stops a process gracefully. The other nodes detect this within a second. */
     public void stop(EsNode node) {
         end(node, random.between(50, 900));
     }
@@ -202,19 +214,24 @@ public final class SimElasticsearch {
 
     private void reportReadiness() {
         for (EsNode node : List.copyOf(ready)) {
-            if (!isReady(node)) {
+            if (!passesProbe(node)) {
                 ready.remove(node);
                 readiness.accept(node, false);
             }
         }
         for (EsNode node : List.copyOf(members)) {
-            if (isReady(node) && ready.add(node)) {
+            if (passesProbe(node) && ready.add(node)) {
                 readiness.accept(node, true);
             }
         }
     }
 
-    /** Whether a process is in a cluster that has a master. */
+    /** The readiness port is closed while the cluster state has a shutdown record of any type for the node id. */
+private boolean passesProbe(EsNode node) {
+return isReady(node) && !brokenProbes.contains(node) && !(probedByPort.contains(node) && routing.shutdowns().containsKey(node.id()));
+}
+
+/** Whether a process is in a cluster that has a master. */
     public boolean isReady(EsNode node) {
         return alive.contains(node) && members.contains(node) && master.isPresent();
     }

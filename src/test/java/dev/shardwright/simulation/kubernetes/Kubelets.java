@@ -171,7 +171,10 @@ public final class Kubelets {
         running.put(pod.getMetadata().getUid(), process);
         report(pod, process.status(false));
         trace.log("kubelet", "starts ", node.name(), ", ", version, ", ", prepare.report());
-        elasticsearch.start(node);
+        if (pod.getSpec().getContainers().getFirst().getReadinessProbe().getTcpSocket() != null) {
+elasticsearch.probeByPort(node);
+}
+elasticsearch.start(node);
     }
 
     private static boolean cannotBePulled(String image) {

@@ -10,10 +10,10 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.time.Instant;
 
 /** The pod statuses that a kubelet reports. */
-final class PodStatuses {
+public final class PodStatuses {
     private PodStatuses() {}
 
-    static boolean isReady(Pod pod) {
+    public static boolean isReady(Pod pod) {
         return pod.getStatus() != null
                 && pod.getStatus().getConditions().stream()
                         .anyMatch(c ->

@@ -58,7 +58,7 @@ public enum Edit {
                     p -> SpecEditor.config(p, Map.of("thread_pool.write.queue_size", random.between(1_000, 9_000))))),
     /** A newer version. */
     UPGRADE(false, (spec, random) -> new SpecEditor(spec)
-            .version(spec.version().startsWith("7.") ? "8.19.4" : "8.19.21")),
+            .version(spec.version().startsWith("7.") ? "8.19.10" : "8.19.21")),
     /** A rolling restart. */
     RESTART(false, (spec, random) -> new SpecEditor(spec).restartTrigger("t" + random.between(0, 1_000))),
     /** Larger volumes. */

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /** Random specs of small clusters with different topologies. */
 final class Specs {
-    private static final List<String> VERSIONS = List.of("7.17.29", "8.19.4", "8.19.21");
+    private static final List<String> VERSIONS = List.of("7.17.29", "8.19.10", "8.19.21");
     private static final List<NodeRole> MASTER = List.of(NodeRole.MASTER);
     private static final List<NodeRole> DATA = List.of(NodeRole.DATA, NodeRole.INGEST);
     private static final List<NodeRole> BOTH = List.of(NodeRole.MASTER, NodeRole.DATA);
