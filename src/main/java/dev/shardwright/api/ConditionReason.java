@@ -78,11 +78,22 @@ public enum ConditionReason implements Reason {
             "True",
             "a pod could not be scheduled for 30 s",
             "check capacity, taints, `placement.spread: Required` with too few hosts, and volumes on a lost host"),
-    NodesNotReady(Stalled, "True", "Elasticsearch has listed a node for two minutes, but its readiness probe fails, so the Service leaves it out",
-"see the events of the pod, the lines about readiness in its log, and `GET /_nodes/shutdown`"),
-ShutdownRegistered(Stalled, "True", "another client has registered the shutdown of a node. Its pod is not ready while the registration exists, and the operator removes only its own",
-"when the registration is no longer needed, send the `DELETE` request in the message"),
-NoRoomForShards(
+    NodesNotReady(
+            Stalled,
+            "True",
+            "Elasticsearch has listed a node for two minutes, but its readiness probe fails, so the Service leaves it out",
+            "see the events of the pod, the lines about readiness in its log, and `GET /_nodes/shutdown`"),
+    ShutdownRegistered(
+            Stalled,
+            "True",
+            "another client has registered the shutdown of a node. Its pod is not ready while the registration exists, and the operator removes only its own",
+            "when the registration is no longer needed, send the `DELETE` request in the message"),
+    HotTierMissing(
+            Stalled,
+            "True",
+            "the cluster is red, and no node has the role `data_hot` or `data`, which data streams need. Elasticsearch creates some data streams by itself",
+            "add `data_hot` to the roles of a pool. The red health does not block this restart"),
+    NoRoomForShards(
             Stalled,
             "True",
             "a node cannot be drained: because of replicas, allocation filters or disk space, the other nodes"

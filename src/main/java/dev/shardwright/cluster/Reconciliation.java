@@ -24,7 +24,7 @@ public final class Reconciliation {
     private final Planning planning;
     private final PollPolicy polls = new PollPolicy();
     private final CapacityWatch capacity = new CapacityWatch();
-private final UnreadyWatch unready = new UnreadyWatch();
+    private final UnreadyWatch unready = new UnreadyWatch();
 
     /** Manages the credentials of a cluster. */
     public interface CredentialsSource {
@@ -60,12 +60,14 @@ private final UnreadyWatch unready = new UnreadyWatch();
                 credentials,
                 failures,
                 pollMode,
-                capacity.of(cluster, seen, plan, now), unready.of(ResourceID.fromResource(cluster), seen, plan, now),
+                capacity.of(cluster, seen, plan, now),
+                unready.of(ResourceID.fromResource(cluster), seen, plan, now),
                 now);
     }
 
     void forget(ResourceID id) {
         polls.forget(id);
-        capacity.forget(id); unready.forget(id);
+        capacity.forget(id);
+        unready.forget(id);
     }
 }

@@ -24,7 +24,8 @@ final class UnreadyWatch {
         boolean shortOutage = seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD);
         Map<String, Instant> since = new HashMap<>();
         for (NodePlan node : plan.nodes()) {
-            boolean asBefore = shortOutage && before.containsKey(node.node()) && node.state() == NodeCondition.State.Joining;
+            boolean asBefore =
+                    shortOutage && before.containsKey(node.node()) && node.state() == NodeCondition.State.Joining;
             if (asBefore || node.view().isListedButUnready()) {
                 since.put(node.node(), before.getOrDefault(node.node(), now));
             }

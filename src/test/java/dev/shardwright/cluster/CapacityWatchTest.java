@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
@@ -18,6 +17,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
@@ -57,7 +57,16 @@ class CapacityWatchTest {
         Plan plan = Planner.plan(cluster, seen, now);
         Optional<CapacityRisk> risk = watch.of(cluster, seen, plan, now);
         status = Optional.of(StatusReport.of(new ReconcileResult(
-                cluster, seen, plan, List.of(), Fixtures.noCredentials(), List.of(), PollMode.STEADY, risk, Map.of(), now)));
+                cluster,
+                seen,
+                plan,
+                List.of(),
+                Fixtures.noCredentials(),
+                List.of(),
+                PollMode.STEADY,
+                risk,
+                Map.of(),
+                now)));
         return Conditions.find(status.get().conditions(), "CapacityAtRisk");
     }
 

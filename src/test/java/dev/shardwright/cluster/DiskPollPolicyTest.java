@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.Autoscaling;
@@ -16,6 +15,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +52,8 @@ class DiskPollPolicyTest {
                         Fixtures.noCredentials(),
                         List.of(),
                         PollMode.STEADY,
-                        Optional.empty(), Map.of(),
+                        Optional.empty(),
+                        Map.of(),
                         now));
     }
 

@@ -1,11 +1,11 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.elasticsearch.Shutdowns.Entry;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
+import dev.shardwright.elasticsearch.Shutdowns.Entry;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class PollPolicyTest {
@@ -23,15 +23,20 @@ class PollPolicyTest {
                 .isEqualTo(PollMode.ACTIVE);
     }
 
-@Test
-void registrationsAreReadUntilAPollShowsThatNoneIsLeft() {
-PollPolicy policy = new PollPolicy();
-Scene scene = Scene.running("master 3 master", "data 3 data").away("es-data-1");
-assertThat(policy.of(ID, scene.answers(a -> a.detailsAge(null)).plan())).as("after a start of the operator").isEqualTo(PollMode.CHANGING);
-scene.answers(a -> a.detailsAge(Duration.ZERO).shutdowns(new Entry("id-es-data-1", "RESTART", "shardwright: rolling restart")));
-assertThat(policy.of(ID, scene.plan())).isEqualTo(PollMode.CHANGING);
-assertThat(policy.of(ID, scene.answers(Answer::shutdowns).plan())).isEqualTo(PollMode.ACTIVE);
-assertThat(policy.of(ID, scene.answers(a -> a.detailsAge(null)).plan())).isEqualTo(PollMode.ACTIVE);
-assertThat(policy.of(ID, scene.pod("es-data-0", Pods::running).plan())).as("a node is listed, but not ready").isEqualTo(PollMode.CHANGING);
-}
+    @Test
+    void registrationsAreReadUntilAPollShowsThatNoneIsLeft() {
+        PollPolicy policy = new PollPolicy();
+        Scene scene = Scene.running("master 3 master", "data 3 data").away("es-data-1");
+        assertThat(policy.of(ID, scene.answers(a -> a.detailsAge(null)).plan()))
+                .as("after a start of the operator")
+                .isEqualTo(PollMode.CHANGING);
+        scene.answers(a -> a.detailsAge(Duration.ZERO)
+                .shutdowns(new Entry("id-es-data-1", "RESTART", "shardwright: rolling restart")));
+        assertThat(policy.of(ID, scene.plan())).isEqualTo(PollMode.CHANGING);
+        assertThat(policy.of(ID, scene.answers(Answer::shutdowns).plan())).isEqualTo(PollMode.ACTIVE);
+        assertThat(policy.of(ID, scene.answers(a -> a.detailsAge(null)).plan())).isEqualTo(PollMode.ACTIVE);
+        assertThat(policy.of(ID, scene.pod("es-data-0", Pods::running).plan()))
+                .as("a node is listed, but not ready")
+                .isEqualTo(PollMode.CHANGING);
+    }
 }

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.AutoscalingStatus;
@@ -14,6 +13,7 @@ import dev.shardwright.cluster.status.ReconcileResult;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,8 @@ class RequeuePolicyTest {
                 Fixtures.noCredentials(),
                 List.of(),
                 PollMode.STEADY,
-                Optional.empty(), Map.of(),
+                Optional.empty(),
+                Map.of(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report).filter(Duration.ofSeconds(1)::equals))
                 .matches(after -> after.isPresent() == soon);
@@ -93,7 +94,8 @@ class RequeuePolicyTest {
                 Fixtures.noCredentials(),
                 List.of(),
                 PollMode.STEADY,
-                Optional.empty(), Map.of(),
+                Optional.empty(),
+                Map.of(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report))
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
@@ -134,7 +136,8 @@ class RequeuePolicyTest {
                 Fixtures.noCredentials(),
                 List.of(),
                 PollMode.STEADY,
-                Optional.empty(), Map.of(),
+                Optional.empty(),
+                Map.of(),
                 Fixtures.NOW);
         return new RequeuePolicy().after(new ResourceID("es", "ns"), report);
     }

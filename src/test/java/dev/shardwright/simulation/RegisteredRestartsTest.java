@@ -1,9 +1,9 @@
 package dev.shardwright.simulation;
 
-import dev.shardwright.simulation.elasticsearch.EsNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.kubernetes.PodStatuses;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
@@ -74,7 +74,10 @@ class RegisteredRestartsTest {
     void operatorWithoutMemoryAndStatusFindsItsRegistration(String pools) {
         succeeds(pools, d -> {
             d.apply(ScriptedStory.spec(pools, RESTART));
-            d.await("a stopped node", world -> world.elasticsearch().liveMembers().size() < world.resource().live().getSpec().totalReplicas());
+            d.await(
+                    "a stopped node",
+                    world -> world.elasticsearch().liveMembers().size()
+                            < world.resource().live().getSpec().totalReplicas());
             d.stopOperator();
             d.advance(60_000);
             d.world().resource().replace(d.world().resource().live().getSpec());
@@ -97,18 +100,18 @@ class RegisteredRestartsTest {
     }
 
     @Test
-void nodeThatIsListedButStaysUnreadyIsReported() {
-succeeds(ONE, d -> {
-EsNode node = d.world().member("es-master-data-0").orElseThrow();
-long since = d.world().clock().now();
-d.world().elasticsearch().breakProbe(node, true);
-assertThat(d.awaitStalled("NodesNotReady")).contains("kubectl describe pod es-master-data-0");
-assertThat(d.world().clock().now() - since).isBetween(120_000L, 150_000L);
-d.world().elasticsearch().breakProbe(node, false);
-});
-}
+    void nodeThatIsListedButStaysUnreadyIsReported() {
+        succeeds(ONE, d -> {
+            EsNode node = d.world().member("es-master-data-0").orElseThrow();
+            long since = d.world().clock().now();
+            d.world().elasticsearch().breakProbe(node, true);
+            assertThat(d.awaitStalled("NodesNotReady")).contains("kubectl describe pod es-master-data-0");
+            assertThat(d.world().clock().now() - since).isBetween(120_000L, 150_000L);
+            d.world().elasticsearch().breakProbe(node, false);
+        });
+    }
 
-private static void stopOperatorAfterRegistration(ScriptRunner d, String pools) {
+    private static void stopOperatorAfterRegistration(ScriptRunner d, String pools) {
         d.apply(ScriptedStory.spec(pools, RESTART));
         d.await("a registration", world -> !records(world).isEmpty());
         d.stopOperator();

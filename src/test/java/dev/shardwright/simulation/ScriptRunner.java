@@ -1,6 +1,5 @@
 package dev.shardwright.simulation;
 
-import java.util.function.Consumer;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -21,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,19 +42,28 @@ final class ScriptRunner {
 
     /** Runs a scripted story with the random numbers of a seed. */
     static Simulation.Result run(ScriptedStory story, long seed, ReconciliationFactory factory, boolean traced) {
-return run(story.first(), story.script(), seed, factory, traced);
-}
+        return run(story.first(), story.script(), seed, factory, traced);
+    }
 
-/** Runs a script with several seeds, on a cluster that has converged and has the node shutdown API. */
-static void succeeds(String first, int seeds, Consumer<ScriptRunner> script) {
-Consumer<ScriptRunner> start = d -> { d.world.api().offerShutdowns(); d.settle(); };
-for (int seed = 1; seed <= seeds; seed++) {
-Optional<Throwable> failure = run(first, start.andThen(script), seed, ReconciliationFactory.REAL, false).failure();
-if (failure.isPresent()) { throw new AssertionError("with seed " + seed + ": " + failure.get(), failure.get()); }
-}
-}
+    /** Runs a script with several seeds, on a cluster that has the node shutdown API and the built-in indices. */
+    static void succeeds(String first, int seeds, Consumer<ScriptRunner> script) {
+        Consumer<ScriptRunner> start = d -> {
+            d.world.api().offerShutdowns();
+            d.settle();
+            BuiltInIndices.create(d.world, false);
+            d.advance(30_000);
+        };
+        for (int seed = 1; seed <= seeds; seed++) {
+            Optional<Throwable> failure = run(first, start.andThen(script), seed, ReconciliationFactory.REAL, false)
+                    .failure();
+            if (failure.isPresent()) {
+                throw new AssertionError("with seed " + seed + ": " + failure.get(), failure.get());
+            }
+        }
+    }
 
-private static Simulation.Result run(String first, Consumer<ScriptRunner> script, long seed, ReconciliationFactory factory, boolean traced) {
+    private static Simulation.Result run(
+            String first, Consumer<ScriptRunner> script, long seed, ReconciliationFactory factory, boolean traced) {
         SeededRandom random = new SeededRandom(seed);
         World world = new World(random.split(), spec(first), random.percent(60), factory, traced);
         ScriptRunner runner = new ScriptRunner(world);
@@ -65,9 +74,11 @@ private static Simulation.Result run(String first, Consumer<ScriptRunner> script
         });
     }
 
-    World world() { return world; }
+    World world() {
+        return world;
+    }
 
-/** Advances the clock until the cluster has converged. */
+    /** Advances the clock until the cluster has converged. */
     void settle() {
         loop.settle();
     }
@@ -100,6 +111,14 @@ private static Simulation.Result run(String first, Consumer<ScriptRunner> script
         world.elasticsearch()
                 .routing()
                 .create(new Index("index", primaries, replicas, false, 8_190_499, SHARD_BYTES, Map.of()));
+    }
+
+    /** The user creates an index without replicas, with settings below index.routing.allocation. */
+    void index(String name, int primaries, Map<String, String> allocation) {
+        world.disturb(User.MAX_SHARD_FACTS_AGE);
+        world.elasticsearch()
+                .routing()
+                .create(new Index(name, primaries, 0, false, 8_190_499, SHARD_BYTES, allocation));
     }
 
     void stopOperator() {

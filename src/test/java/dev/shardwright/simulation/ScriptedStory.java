@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.simulation.elasticsearch.Copy;
+import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Volume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -103,6 +105,26 @@ enum ScriptedStory {
         d.apply(spec("master: 1, data: 3"));
         d.await("a relocation", world -> isMoving(world));
         d.advance(World.MAX_FACTS_AGE + 1_000);
+        d.apply(spec("master: 1, data: 3", "update: {restartTrigger: now}"));
+    }),
+    /** An index without replicas holds back the upgrade of the warm tier, until the user adds one. */
+    COLDER_TIER_BLOCKED(spec("master: 1, data_warm: 2, data_hot+data_content: 2"), d -> {
+        d.settle();
+        d.index("old", 4, Map.of(Index.TIERS, "data_warm"));
+        d.settle();
+        d.apply(spec("master: 1, data_warm: 2, data_hot+data_content: 2").replace("8.19.10", "8.19.21"));
+    }),
+    /** Three nodes have a copy of a shard, and maxUnavailable would allow two of them to restart at once. */
+    SHARD_ON_ALL_NODES(spec("master: 1, data: 3", "update: {maxUnavailable: 2}"), d -> {
+        d.settle();
+        d.index(1, 2);
+        d.advance(30_000);
+        d.settle();
+        d.apply(spec("master: 1, data: 3", "update: {maxUnavailable: 2, restartTrigger: now}"));
+    }),
+    /** Nodes without shards are restarted: only maxUnavailable keeps them from restarting at once. */
+    EMPTY_NODES_RESTARTED(spec("master: 1, data: 3"), d -> {
+        d.settle();
         d.apply(spec("master: 1, data: 3", "update: {restartTrigger: now}"));
     }),
     /** One of three masters is removed while the others need a restart. */
@@ -293,7 +315,7 @@ enum ScriptedStory {
             String[] parts = pool.split(": ", -1);
             yaml.append("- {name: %s, replicas: %s, roles: [%s], storage: {size: 1Gi}}\n"
                     .formatted(
-                            parts[0].replace('+', '-'),
+                            parts[0].replace('+', '-').replace('_', '-'),
                             parts[1],
                             parts[0].replaceAll("s$", "").replace('+', ',')));
         }

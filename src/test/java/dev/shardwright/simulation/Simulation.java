@@ -25,12 +25,14 @@ public final class Simulation {
     private final FaultInjector injector;
     private final SeededRandom random;
     private final SeededRandom orphans;
+    private final boolean allSizes;
     private final Story story;
 
     private Simulation(long seed, Story story, ReconciliationFactory factory, boolean traced) {
         this.random = new SeededRandom(seed ^ 0x5eed);
         // Separate random numbers: the other faults of a seed stay the same.
         this.orphans = new SeededRandom(seed ^ 0x0fa4);
+        this.allSizes = new SeededRandom(seed ^ 0x512e).percent(50);
         this.story = story;
         this.world = new World(random.split(), story.first(), random.percent(60), factory, traced);
         this.loop = new EventLoop(world);
@@ -84,7 +86,7 @@ public final class Simulation {
         loop.end();
     }
 
-    /** Creates a user's indices, and sometimes an administrator's exclusions. */
+    /** Creates a user's indices, those of Elasticsearch, and sometimes an administrator's exclusions. */
     private void indices() {
         int count = random.between(1, 3);
         // The operator's latest facts do not contain these indices yet.
@@ -101,6 +103,7 @@ public final class Simulation {
                             random.between(1, 60) * 1_000_000L,
                             Map.of()));
         }
+        BuiltInIndices.create(world, allSizes);
         if (random.percent(30)) {
             world.elasticsearch().routing().allocation().settings().put("exclude._name", ForeignStateKept.FOREIGN_NODE);
         }

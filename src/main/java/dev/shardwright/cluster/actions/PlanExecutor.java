@@ -57,14 +57,14 @@ public final class PlanExecutor {
 
     private List<ApplyFailure> steps(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         if (!plan.mayAct()) {
-removeShutdowns(cluster, plan);
+            removeShutdowns(cluster, plan);
             return plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : List.of();
         }
         PoolObjects pools = new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
         List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
         if (!failures.isEmpty()) {
-removeShutdowns(cluster, plan);
- if (plan.mayMaintain()) {
+            removeShutdowns(cluster, plan);
+            if (plan.mayMaintain()) {
                 failures.addAll(maintain(cluster, seen, plan, credentials));
             }
             return List.copyOf(failures);
@@ -97,10 +97,12 @@ removeShutdowns(cluster, plan);
     }
 
     private void removeShutdowns(ElasticCluster cluster, Plan plan) {
-if (!plan.shutdownRemovals().isEmpty()) { elasticsearch.request(ResourceID.fromResource(cluster), plan.shutdownRemovals()); }
-}
+        if (!plan.shutdownRemovals().isEmpty()) {
+            elasticsearch.request(ResourceID.fromResource(cluster), plan.shutdownRemovals());
+        }
+    }
 
-/** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
+    /** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
     private List<ApplyFailure> maintain(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         List<ApplyFailure> failures = new ArrayList<>();
         secrets(failures, cluster, credentials);

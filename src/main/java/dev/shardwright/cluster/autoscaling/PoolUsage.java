@@ -2,6 +2,7 @@ package dev.shardwright.cluster.autoscaling;
 
 import dev.shardwright.api.Autoscaling;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
+import dev.shardwright.cluster.plan.ShardSizes;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.ShardCopy;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param disks the disk of every node, in the order of the nodes
  * @param shards the number of shard copies in the pool; a moving copy counts on both nodes
- * @param onLast the size of the copies on the last node in bytes; empty if one of them is unknown
+ * @param onLast the size of the copies on the last node in bytes, or an upper bound; empty if there is none
  */
 record PoolUsage(List<NodeDisk> disks, long shards, Optional<Long> onLast) {
     /** How far below the target the disk usage must stay after a node is removed, in percentage points. */
@@ -32,10 +33,10 @@ record PoolUsage(List<NodeDisk> disks, long shards, Optional<Long> onLast) {
         List<NodeDisk> disks = nodes.stream().map(details.disks()::get).toList();
         long shards = nodes.stream().mapToLong(n -> on(n, details).size()).sum();
         List<ShardCopy> last = on(nodes.getLast(), details);
+        long known = last.stream().mapToLong(c -> c.bytes().orElse(0L)).sum();
         Optional<Long> bytes = last.stream().allMatch(c -> c.bytes().isPresent())
-                ? Optional.of(
-                        last.stream().mapToLong(c -> c.bytes().orElseThrow()).sum())
-                : Optional.empty();
+                ? Optional.of(known)
+                : ShardSizes.mostOfUnknown(last, disks.getLast()).map(unknown -> known + unknown);
         return new PoolUsage(disks, shards, bytes);
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Whether a drain can finish, checked before it starts. If information is missing, it does not start. */
 final class DrainRules {
@@ -55,7 +56,8 @@ final class DrainRules {
         for (ShardCopy copy : moving) {
             IndexInfo index = s.details().indices().get(copy.index());
             if (index == null) {
-                return Optional.of("the settings of index " + copy.index() + " are not known");
+                return Optional.of("the settings of index " + copy.index()
+                        + " are not known. If the other nodes can take it, set update.ignoreRules: [NoRoomForShards]");
             }
             String enabled = index.allocation().getOrDefault("enable", "all");
             if (!enabled.equals("all")) {
@@ -126,40 +128,70 @@ final class DrainRules {
             long keepFree = low.get().free(disk.total());
             left.put(node.name(), disk.available() - keepFree - disk.total() / 100 * reservePercent);
         }
-        if (moving.stream().anyMatch(c -> c.bytes().isEmpty())) {
-            return Optional.of("the size of "
-                    + RemovalRules.describe(
-                            moving.stream().filter(c -> c.bytes().isEmpty()).toList())
-                    + " is not known");
-        }
+
+        List<ShardCopy> stored = moving.stream()
+                .filter(c -> !DataTiers.isPartiallyMounted(s.details().indices().get(c.index())))
+                .toList();
+        List<ShardCopy> unknown =
+                stored.stream().filter(c -> mostBytes(c, s).isEmpty()).toList();
+        return unknown.isEmpty()
+                ? fit(stored, staying, left, s)
+                : Optional.of("the size of " + RemovalRules.describe(unknown) + " is not known");
+    }
+
+    /** The size of a copy. If it is not known, the most that all such copies on its node can have together. */
+    static Optional<Long> mostBytes(ShardCopy copy, PlanContext s) {
+        return copy.bytes().or(() -> copy.node().flatMap(s::mostOfUnknownSizes));
+    }
+
+    /** @param left the space of each node that stays; it is reduced by the copies that the node gets */
+    private static Optional<String> fit(
+            List<ShardCopy> moving, List<NodeView> staying, Map<String, Long> left, PlanContext s) {
         List<ShardCopy> biggestFirst = new ArrayList<>(moving);
-        biggestFirst.sort(
-                Comparator.comparing((ShardCopy c) -> c.bytes().orElseThrow()).reversed());
+        biggestFirst.sort(Comparator.comparing((ShardCopy c) -> mostBytes(c, s).orElseThrow())
+                .reversed());
         // In this order, most copies find their place on one of the first nodes, also if there are hundreds.
         NavigableSet<NodeView> mostSpaceFirst = new TreeSet<>(Comparator.comparing((NodeView n) -> left.get(n.name()))
                 .reversed()
                 .thenComparing(NodeView::name));
         mostSpaceFirst.addAll(staying);
+        // By the node that they leave: the nodes that have reserved space for all of its copies of unknown size.
+        Map<String, List<NodeView>> reserved = new HashMap<>();
         for (ShardCopy copy : biggestFirst) {
-            Optional<NodeView> place = mostSpaceFirst.stream()
-                    .filter(n -> s.shards().others(copy).noneMatch(c -> c.isOn(n.name())))
-                    .filter(n -> AllowedNodes.allow(n, s.details().indices().get(copy.index()), s))
-                    .findFirst();
+            Predicate<NodeView> takes = n -> s.shards().others(copy).noneMatch(c -> c.isOn(n.name()))
+                    && AllowedNodes.allow(n, s.details().indices().get(copy.index()), s);
+            boolean hasPlace = copy.bytes().isEmpty()
+                    && reserved.getOrDefault(copy.node().orElseThrow(), List.of()).stream()
+                            .anyMatch(takes);
+            Optional<NodeView> place = hasPlace
+                    ? Optional.empty()
+                    : mostSpaceFirst.stream().filter(takes).findFirst();
             if (place.isEmpty()) {
                 continue;
             }
             String name = place.get().name();
-            long bytes = copy.bytes().orElseThrow();
+            long bytes = mostBytes(copy, s).orElseThrow();
             if (left.get(name) < bytes) {
-                return Optional.of("the remaining nodes do not have enough disk space for " + copy.index() + "["
-                        + copy.shard() + "] (" + Quantities.text(bytes) + ") below the low disk watermark: " + name
-                        + " has " + Quantities.text(Math.max(0, left.get(name)))
-                        + " left. Raise storage.size or keep more nodes");
+                return Optional.of(noSpace(copy, bytes, name, left.get(name)));
             }
             mostSpaceFirst.remove(place.get());
             left.merge(name, -bytes, Long::sum);
             mostSpaceFirst.add(place.get());
+            if (copy.bytes().isEmpty()) {
+                reserved.computeIfAbsent(copy.node().orElseThrow(), from -> new ArrayList<>())
+                        .add(place.get());
+            }
         }
         return Optional.empty();
+    }
+
+    private static String noSpace(ShardCopy copy, long bytes, String node, long left) {
+        boolean known = copy.bytes().isPresent();
+        return "the remaining nodes do not have enough disk space for " + copy.index() + "[" + copy.shard() + "] ("
+                + (known ? "" : "its size is not known; by the used disk of its node, at most ")
+                + Quantities.text(bytes)
+                + ") below the low disk watermark: " + node + " has " + Quantities.text(Math.max(0, left))
+                + " left. Raise storage.size or keep more nodes"
+                + (known ? "" : ". If you know that it fits, set update.ignoreRules: [NoRoomForShards]");
     }
 }

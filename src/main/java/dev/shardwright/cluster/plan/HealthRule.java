@@ -14,17 +14,20 @@ import java.util.Optional;
 /**
  * Whether the health of the cluster allows a restart: green, or yellow only because of replicas that no node can hold.
  * Such replicas do not become assigned by waiting: their primary runs a newer version than every available node (during
- * an upgrade), or there are more copies than nodes in the tier.
+ * an upgrade), or there are more copies than nodes in the tier. Red only because of a tier that the
+ * restarts add is allowed too.
  */
 final class HealthRule {
     private HealthRule() {}
 
     static Optional<String> clusterNotHealthy(NodeView node, PlanContext s, PlannedChanges chosen) {
         List<ShardCopy> shards = s.shards().all();
-        List<ShardCopy> lost = s.shards().lostPrimaries();
+        List<ShardCopy> lost = s.shards().lostPrimaries().stream()
+                .filter(copy -> !getsItsTierByRestart(copy, s))
+                .toList();
         if (!lost.isEmpty()) {
             return Optional.of("the cluster is red: no started primary shard of " + RemovalRules.describe(lost)
-                    + " (see GET _cluster/allocation/explain). To restart nodes anyway, set update.ignoreRules:"
+                    + cause(lost, s) + ". To restart nodes anyway, set update.ignoreRules:"
                     + " [ClusterNotHealthy]; these shards may then be unavailable for longer");
         }
         List<ShardCopy> recovering =
@@ -44,7 +47,28 @@ final class HealthRule {
                 .map(Known::health)
                 .filter(h -> h.status() == ClusterHealth.Status.RED)
                 .isPresent();
-        return red ? Optional.of("the cluster was red a moment ago") : Optional.empty();
+        return red && s.shards().lostPrimaries().isEmpty()
+                ? Optional.of("the cluster was red a moment ago")
+                : Optional.empty();
+    }
+
+    /** Guarantee 6: no node is in the tier of the shard, and the spec gives that role to nodes, which must restart for it. */
+    private static boolean getsItsTierByRestart(ShardCopy primary, PlanContext s) {
+        return missingTiers(primary, s).stream().anyMatch(tier -> s.wanted(tier) > 0);
+    }
+
+    private static List<String> missingTiers(ShardCopy primary, PlanContext s) {
+        IndexInfo index = s.details().indices().get(primary.index());
+        return index == null || primary.state() != State.UNASSIGNED ? List.of() : DataTiers.missingFor(index, s);
+    }
+
+    private static String cause(List<ShardCopy> lost, PlanContext s) {
+        return lost.stream()
+                .filter(copy -> !missingTiers(copy, s).isEmpty())
+                .findFirst()
+                .map(copy -> ": no node has the role " + String.join(" or ", missingTiers(copy, s)) + ", which "
+                        + copy.index() + " needs. Add it to the roles of a pool")
+                .orElse(" (see GET _cluster/allocation/explain)");
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
@@ -10,6 +9,7 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.elasticsearch.Roles;
+import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ordinals;
@@ -120,7 +120,9 @@ final class NodeInventory {
                 condition,
                 pod,
                 claim,
-                member, member.flatMap(this::shutdown), zone(pod),
+                member,
+                member.flatMap(this::shutdown),
+                zone(pod),
                 idle);
     }
 
@@ -204,13 +206,13 @@ final class NodeInventory {
     }
 
     private Optional<Shutdowns.Entry> shutdown(ElasticsearchFacts.Node member) {
-return seen.elasticsearch().known().flatMap(ElasticsearchFacts.Known::details).stream()
-.flatMap(ShutdownPlanner::registrations)
-.filter(entry -> entry.nodeId().equals(member.id()))
-.findFirst();
-}
+        return seen.elasticsearch().known().flatMap(ElasticsearchFacts.Known::details).stream()
+                .flatMap(ShutdownPlanner::registrations)
+                .filter(entry -> entry.nodeId().equals(member.id()))
+                .findFirst();
+    }
 
-private Optional<String> zone(Optional<Pod> pod) {
+    private Optional<String> zone(Optional<Pod> pod) {
         return pod.map(p -> p.getSpec().getNodeName()).map(seen.zones()::get);
     }
 

@@ -48,9 +48,9 @@ public final class NodeLossRule {
         return node.isUp()
                 && disk != null
                 && s.details().settings().watermark("low").isPresent()
-                && s.shards().on(node.name()).stream()
-                        .allMatch(c ->
-                                c.bytes().isPresent() && s.details().indices().containsKey(c.index()));
+                && restored(node, s).stream()
+                        .allMatch(c -> DrainRules.mostBytes(c, s).isPresent()
+                                && s.details().indices().containsKey(c.index()));
     }
 
     /** The shards that Elasticsearch would create again on other nodes: those that have another copy. */

@@ -1,21 +1,21 @@
 package dev.shardwright.cluster.plan;
 
-import java.util.Locale;
-import dev.shardwright.elasticsearch.Shutdowns;
 import static dev.shardwright.api.NodePlanStatus.Intent.Create;
 import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.kubernetes.Names;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Additional texts for the message of a node. */
 final class NodeMessages {
     private static final int LONGEST_REASON = 100;
 
-private NodeMessages() {}
+    private NodeMessages() {}
 
     /** What the node itself waits for, or why it fails. */
     static String of(NodeView node, PlanContext s) {
@@ -28,20 +28,27 @@ private NodeMessages() {}
             return "stopped: spec.hibernate is true, and its volume is kept";
         }
         Optional<Shutdowns.Entry> shutdown = node.unreadyBecauseOf();
-if (shutdown.isPresent()) { return join(unready(shutdown.get()), node.condition().message()); }
-return reloadsSecureSettings(node, s)
+        if (shutdown.isPresent()) {
+            return join(unready(shutdown.get()), node.condition().message());
+        }
+        return reloadsSecureSettings(node, s)
                 ? "reloads the changed secure settings"
                 : node.condition().message();
     }
 
     private static String unready(Shutdowns.Entry shutdown) {
-if (ShutdownPlanner.isOurs(shutdown)) { return "is not ready while its restart is registered in Elasticsearch"; }
-String reason = shutdown.reason();
-return "is not ready because another client has registered its shutdown (type " + shutdown.type().toLowerCase(Locale.ROOT)
-+ ", reason \"" + reason.substring(0, Math.min(reason.length(), LONGEST_REASON)) + "\"). When the registration is no longer needed, remove it: DELETE /_nodes/" + shutdown.nodeId() + "/shutdown";
-}
+        if (ShutdownPlanner.isOurs(shutdown)) {
+            return "is not ready while its restart is registered in Elasticsearch";
+        }
+        String reason = shutdown.reason();
+        return "is not ready because another client has registered its shutdown (type "
+                + shutdown.type().toLowerCase(Locale.ROOT) + ", reason \""
+                + reason.substring(0, Math.min(reason.length(), LONGEST_REASON))
+                + "\"). When the registration is no longer needed, remove it: DELETE /_nodes/" + shutdown.nodeId()
+                + "/shutdown";
+    }
 
-private static boolean reloadsSecureSettings(NodeView node, PlanContext s) {
+    private static boolean reloadsSecureSettings(NodeView node, PlanContext s) {
         return node.is(Keep)
                 && node.isUp()
                 && !s.cluster().getSpec().paused()

@@ -15,10 +15,6 @@ import java.util.stream.Collectors;
 
 /** Checks the rules for every node, in the order in which the nodes will change. */
 final class NodePlanner {
-    /** The order in which Elasticsearch recommends to upgrade tiers: first those from which data moves to others. */
-    private static final List<String> TIERS =
-            List.of("data_frozen", "data_cold", "data_warm", "data_hot", "data_content", "data");
-
     private final PlanContext context;
     private final Set<NodeRule> off;
     private final PlannedChanges chosen;
@@ -96,11 +92,11 @@ final class NodePlanner {
                 Comparator.comparing(NodeView::isMasterEligible).thenComparing(downwards);
         Comparator<NodeView> changing = Comparator.comparing(NodeView::isMasterEligible)
                 .thenComparing(s::isElectedMaster)
-// Its registration makes it unready, so it would block any node that took its turn.
-.thenComparing(n -> !n.isRegistered())
+                // Its registration makes it unready, so it would block any node that took its turn.
+                .thenComparing(n -> !n.isRegistered())
                 // It is already unavailable to clients.
                 .thenComparing(n -> n.condition().state() != State.Unready)
-                .thenComparing(NodePlanner::tier)
+                .thenComparing(DataTiers::rank)
                 .thenComparing(n -> n.zone().orElse(""))
                 .thenComparing(downwards);
         return (one, other) -> {
@@ -109,13 +105,5 @@ final class NodePlanner {
             }
             return one.is(Remove) ? leaving.compare(one, other) : changing.compare(one, other);
         };
-    }
-
-    private static int tier(NodeView node) {
-        return TIERS.stream()
-                .filter(node.roles()::contains)
-                .map(TIERS::indexOf)
-                .max(Comparator.naturalOrder())
-                .orElse(TIERS.size());
     }
 }

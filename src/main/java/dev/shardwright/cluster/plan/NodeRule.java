@@ -48,6 +48,8 @@ public enum NodeRule {
 
     /** Master nodes are restarted after all other nodes, and the elected master last. */
     OtherNodesOutdated(Set.of(Restart), RestartRules::otherNodesOutdated),
+    /** During an upgrade, data nodes of colder tiers get the new version first: shards cannot move to an older one. */
+    ColderTierOutdated(Set.of(Restart), RestartRules::colderTierOutdated),
     /** The StatefulSet must have the new pod template, so that a deleted pod is created from it. */
     StatefulSetOutdated(Set.of(Restart), RestartRules::statefulSetOutdated),
     /** The cluster must be green, or yellow only because of replicas that no node can hold. */
@@ -60,7 +62,7 @@ public enum NodeRule {
     LastNodeOfRole(Set.of(Restart), RestartRules::lastNodeOfRole),
     /** No shard on the node may be recovering or moving. */
     ShardsRecovering(Set.of(Restart), RestartRules::shardsRecovering),
-    /** Every shard on the node must have another started copy, on a node that stays. */
+    /** Every shard on the node must have another started copy, on a node that stays, if its tier has another node. */
     OnlyCopyOfShard(Set.of(Restart), RestartRules::onlyCopyOfShard),
     /** Two nodes with copies of the same shard are never down at the same time. */
     SharesShardWithDownNode(Set.of(Restart), RestartRules::sharesShardWithDownNode),

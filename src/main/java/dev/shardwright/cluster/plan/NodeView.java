@@ -1,13 +1,13 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.kubernetes.Names;
-import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.elasticsearch.Roles;
+import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public record NodeView(
         Optional<PersistentVolumeClaim> claim,
         Optional<ElasticsearchFacts.Node> member,
         Optional<Shutdowns.Entry> shutdown,
-Optional<String> zone,
+        Optional<String> zone,
         boolean idle) {
     boolean is(Intent wanted) {
         return intent == wanted;
@@ -60,28 +60,35 @@ Optional<String> zone,
     }
 
     /** Whether Elasticsearch lists the node, and its container runs, but the readiness probe fails. */
-public boolean isListedButUnready() {
-return member.isPresent() && pod.filter(p -> NodeCondition.of(p).state() == State.Joining).isPresent();
-}
+    public boolean isListedButUnready() {
+        return member.isPresent()
+                && pod.filter(p -> NodeCondition.of(p).state() == State.Joining).isPresent();
+    }
 
-/** Whether the operator has registered its restart. */
-boolean isRegistered() { return shutdown.filter(ShutdownPlanner::isOurs).isPresent(); }
+    /** Whether the operator has registered its restart. */
+    boolean isRegistered() {
+        return shutdown.filter(ShutdownPlanner::isOurs).isPresent();
+    }
 
-/** The registration that keeps the pod unready: it closes the readiness port. A probe with a command ignores it. */
-Optional<Shutdowns.Entry> unreadyBecauseOf() {
-return shutdown.filter(entry -> isListedButUnready() && !isProbedByCommand());
-}
+    /** The registration that keeps the pod unready: it closes the readiness port. A probe with a command ignores it. */
+    Optional<Shutdowns.Entry> unreadyBecauseOf() {
+        return shutdown.filter(entry -> isListedButUnready() && !isProbedByCommand());
+    }
 
-/** Whether a shutdown registration of another client keeps the pod unready. */
-public boolean isKeptUnreadyByOthers() { return unreadyBecauseOf().isPresent() && !isRegistered(); }
+    /** Whether a shutdown registration of another client keeps the pod unready. */
+    public boolean isKeptUnreadyByOthers() {
+        return unreadyBecauseOf().isPresent() && !isRegistered();
+    }
 
-private boolean isProbedByCommand() {
-return pod.stream().flatMap(p -> p.getSpec().getContainers().stream())
-.filter(c -> Names.CONTAINER.equals(c.getName()))
-.anyMatch(c -> c.getReadinessProbe() != null && c.getReadinessProbe().getExec() != null);
-}
+    private boolean isProbedByCommand() {
+        return pod.stream()
+                .flatMap(p -> p.getSpec().getContainers().stream())
+                .filter(c -> Names.CONTAINER.equals(c.getName()))
+                .anyMatch(c ->
+                        c.getReadinessProbe() != null && c.getReadinessProbe().getExec() != null);
+    }
 
-boolean isMasterEligible() {
+    boolean isMasterEligible() {
         return roles.contains("master");
     }
 

@@ -33,7 +33,8 @@ public record Plan(
         List<ElasticsearchStep> elasticsearchSteps,
         List<Problem> problems,
         boolean paused,
-        boolean nothingLeftBehind, Optional<Boolean> readsShutdowns,
+        boolean nothingLeftBehind,
+        Optional<Boolean> readsShutdowns,
         Optional<Boolean> evictionsAllowed) {
 
     /** Whether objects may be changed in this reconcile. */
@@ -47,11 +48,13 @@ public record Plan(
     }
 
     /** The steps that are taken even if the spec is not applied: a registered restart keeps a pod unready. */
-public List<ElasticsearchStep> shutdownRemovals() {
-return elasticsearchSteps.stream().filter(ElasticsearchStep.ForgetShutdown.class::isInstance).toList();
-}
+    public List<ElasticsearchStep> shutdownRemovals() {
+        return elasticsearchSteps.stream()
+                .filter(ElasticsearchStep.ForgetShutdown.class::isInstance)
+                .toList();
+    }
 
-/** Whether every node is as required and no change is in progress. */
+    /** Whether every node is as required and no change is in progress. */
     public boolean isSettled() {
         return bootstrap.isOver()
                 && actions.isEmpty()

@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.Roles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class PlanContext {
     private final Optional<Known> facts;
     private final ShardTable shards;
     private final List<List<String>> rolesOfMembers;
+    private final Map<String, Optional<Long>> unknownSizes = new HashMap<>(); // by node, computed when needed
 
     PlanContext(
             ElasticCluster cluster,
@@ -103,6 +105,13 @@ final class PlanContext {
     /** All copies of all shards. Rules may use them only after {@link NodeRule#ClusterStateUnknown}. */
     ShardTable shards() {
         return shards;
+    }
+
+    /** See {@link ShardSizes#mostOfUnknown}. */
+    Optional<Long> mostOfUnknownSizes(String node) {
+        return unknownSizes.computeIfAbsent(
+                node, name -> Optional.ofNullable(details().disks().get(name))
+                        .flatMap(disk -> ShardSizes.mostOfUnknown(shards.on(name), disk)));
     }
 
     /** The roles of each node that Elasticsearch lists. */

@@ -68,8 +68,9 @@ public final class Planner {
             actions.addAll(MetadataPlanner.plan(s, actions));
             steps.addAll(DrainPlanner.steps(s, nodes));
             steps.addAll(votes.steps());
-            steps.addAll(ShutdownPlanner.additions(nodes)); }
-steps.addAll(ShutdownPlanner.removals(s, nodes));
+            steps.addAll(ShutdownPlanner.additions(nodes));
+        }
+        steps.addAll(ShutdownPlanner.removals(s, nodes));
         return new Plan(
                 bootstrap,
                 PoolSizes.of(s, mayAct ? removable(nodes) : Set.of()),
@@ -78,7 +79,8 @@ steps.addAll(ShutdownPlanner.removals(s, nodes));
                 List.copyOf(steps),
                 List.copyOf(problems),
                 paused,
-                nothingLeftBehind(s), ShutdownPlanner.mustBeRead(s, nodes),
+                nothingLeftBehind(s),
+                ShutdownPlanner.mustBeRead(s, nodes),
                 evictionsAllowed(cluster, seen, now));
     }
 

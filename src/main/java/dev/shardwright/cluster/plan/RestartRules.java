@@ -71,6 +71,30 @@ final class RestartRules {
                         .isEmpty());
     }
 
+    /**
+     * Master nodes are restarted last whatever their tier. A node that is down does not wait: the colder tier may be waiting
+     * for it, and only its restart may correct it.
+     */
+    static Optional<String> colderTierOutdated(NodeView node, PlanContext s, PlannedChanges chosen) {
+        if (!isDataNodeToUpgrade(node, s) || !node.isUp()) {
+            return Optional.empty();
+        }
+        return s.with(Restart)
+                .filter(n -> isDataNodeToUpgrade(n, s) && DataTiers.rank(n) < DataTiers.rank(node))
+                .findFirst()
+                .map(n -> "waits for " + n.name() + " to run "
+                        + s.cluster().getSpec().version() + ": colder tiers are upgraded first");
+    }
+
+    private static boolean isDataNodeToUpgrade(NodeView node, PlanContext s) {
+        return node.holdsShards()
+                && !node.isMasterEligible()
+                && node.pod()
+                        .map(pod -> Observation.versionOf(pod.getMetadata()))
+                        .filter(s.cluster().getSpec().version()::equals)
+                        .isEmpty();
+    }
+
     static Optional<String> maxUnavailableReached(NodeView node, PlanContext s, PlannedChanges chosen) {
         List<NodeView> down = down(node, s, chosen).toList();
         // A node with a new volume is empty: until it has joined, nothing is known about its shards.
@@ -129,18 +153,32 @@ final class RestartRules {
         if (alone) {
             return Optional.empty();
         }
-        List<ShardCopy> only = onlyCopies(node, s, chosen);
+        List<ShardCopy> only = onlyCopies(node, s, chosen).stream()
+                .filter(copy -> needsAnotherCopy(copy, node, s))
+                .toList();
         if (only.isEmpty()) {
             return Optional.empty();
         }
-        IndexInfo index = s.details().indices().get(only.getFirst().index());
-        boolean byChoice = index != null && index.replicas() == 0 && !index.autoExpands();
-        return Optional.of("holds the only started copy of " + RemovalRules.describe(only)
-                + (byChoice
-                        ? ": add a replica to " + index.name() + " (index.number_of_replicas), or set"
-                                + " update.ignoreRules: [OnlyCopyOfShard] to accept that it is unavailable during"
-                                + " the restart"
-                        : ""));
+        return Optional.of("holds the only started copy of " + RemovalRules.describe(only) + ": "
+                + howToGetACopy(only.getFirst().index(), s)
+                + ", or set update.ignoreRules: [OnlyCopyOfShard] to accept that it is unavailable during the restart");
+    }
+
+    /** Not if no other node could hold one, and not if another node can load the shard from a snapshot repository. */
+    private static boolean needsAnotherCopy(ShardCopy copy, NodeView node, PlanContext s) {
+        IndexInfo index = s.details().indices().get(copy.index());
+        return index == null || (!DataTiers.isPartiallyMounted(index) && DataTiers.hasOtherNodeFor(index, node, s));
+    }
+
+    private static String howToGetACopy(String name, PlanContext s) {
+        IndexInfo index = s.details().indices().get(name);
+        if (index == null) {
+            return "the settings of index " + name + " are not known. Add a replica if it has none";
+        }
+        return index.replicas() == 0 && !index.autoExpands()
+                ? "add a replica to " + name + " (index.number_of_replicas)"
+                : "make sure that another node of its tier is ready, and that allocation filters and disk space allow a replica of "
+                        + name + " there";
     }
 
     static Optional<String> sharesShardWithDownNode(NodeView node, PlanContext s, PlannedChanges chosen) {

@@ -39,15 +39,20 @@ final class ConditionMessages {
     }
 
     /** Nodes that are in the cluster, but whose pods do not become ready. */
-static String unready(List<NodePlan> nodes, ReconcileResult report) {
-return "Elasticsearch lists these nodes, but their pods do not become ready: "
-+ ShortList.of(nodes.stream().map(ConditionMessages::of).toList(), MOST_NODES)
-+ report.seen().elasticsearch().stepFailure().map(f -> ". " + f.message().replaceAll("\\.$", "")).orElse("")
-+ ". See the failed probe in kubectl describe pod " + nodes.getFirst().node()
-+ ", the lines about readiness in its log, and GET /_nodes/shutdown. If they show no cause, delete the pod of the elected master, or this pod";
-}
+    static String unready(List<NodePlan> nodes, ReconcileResult report) {
+        return "Elasticsearch lists these nodes, but their pods do not become ready: "
+                + ShortList.of(nodes.stream().map(ConditionMessages::of).toList(), MOST_NODES)
+                + report.seen()
+                        .elasticsearch()
+                        .stepFailure()
+                        .map(f -> ". " + f.message().replaceAll("\\.$", ""))
+                        .orElse("")
+                + ". See the failed probe in kubectl describe pod "
+                + nodes.getFirst().node()
+                + ", the lines about readiness in its log, and GET /_nodes/shutdown. If they show no cause, delete the pod of the elected master, or this pod";
+    }
 
-/** Why there are no current facts from Elasticsearch. */
+    /** Why there are no current facts from Elasticsearch. */
     static String of(PollFailure pollFailure) {
         String since = " since " + pollFailure.since().truncatedTo(ChronoUnit.SECONDS) + ": ";
         return switch (pollFailure.problem()) {

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import java.util.Map;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
@@ -21,6 +20,7 @@ import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -42,7 +42,8 @@ public record ReconcileResult(
         Credentials credentials,
         List<ApplyFailure> failures,
         PollMode pollMode,
-        Optional<CapacityRisk> capacity, Map<String, Instant> unreadySince,
+        Optional<CapacityRisk> capacity,
+        Map<String, Instant> unreadySince,
         Instant now) {
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started

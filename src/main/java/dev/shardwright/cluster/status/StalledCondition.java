@@ -1,16 +1,19 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.kubernetes.Conditions;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.NodeRole;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.kubernetes.ApplyFailure;
+import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,9 +33,9 @@ final class StalledCondition {
     private static final Duration INSPECTION = Duration.ofMinutes(5);
 
     /** A node that has joined the cluster is normally ready some seconds later. */
-private static final Duration READINESS = Duration.ofMinutes(2);
+    private static final Duration READINESS = Duration.ofMinutes(2);
 
-/** If one of these rules blocks a node, waiting does not help. */
+    /** If one of these rules blocks a node, waiting does not help. */
     private static final Map<NodeRule, ConditionReason> FOR_PEOPLE_TO_DECIDE = Map.of(
             NodeRule.NoRoomForShards, ConditionReason.NoRoomForShards,
             NodeRule.OnlyCopyOfShard, ConditionReason.OnlyCopyOfShard,
@@ -73,11 +76,16 @@ private static final Duration READINESS = Duration.ofMinutes(2);
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
-        Optional<NodePlan> registered = report.missing().stream().filter(n -> n.view().isKeptUnreadyByOthers()).findFirst();
-if (registered.isPresent()) {
-return condition(report, ConditionReason.ShutdownRegistered, registered.get().node() + ": " + registered.get().message());
-}
-Optional<NodePlan> deadlocked = report.plan().nodes().stream()
+        Optional<NodePlan> registered = report.missing().stream()
+                .filter(n -> n.view().isKeptUnreadyByOthers())
+                .findFirst();
+        if (registered.isPresent()) {
+            return condition(
+                    report,
+                    ConditionReason.ShutdownRegistered,
+                    registered.get().node() + ": " + registered.get().message());
+        }
+        Optional<NodePlan> deadlocked = report.plan().nodes().stream()
                 .filter(n ->
                         n.blockedBy().filter(FOR_PEOPLE_TO_DECIDE::containsKey).isPresent())
                 .findFirst();
@@ -98,9 +106,18 @@ Optional<NodePlan> deadlocked = report.plan().nodes().stream()
         if (!unschedulable.isEmpty()) {
             return condition(report, ConditionReason.NodesUnschedulable, ConditionMessages.of(unschedulable));
         }
-        List<NodePlan> unready = report.missing().stream().filter(n -> staysUnready(report, n)).toList();
-if (!unready.isEmpty()) { return condition(report, ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report)); }
-return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.message()))
+        List<NodePlan> unready =
+                report.missing().stream().filter(n -> staysUnready(report, n)).toList();
+        if (!unready.isEmpty()) {
+            return condition(report, ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report));
+        }
+        if (isRedWithoutHotTier(report)) {
+            return condition(
+                    report,
+                    ConditionReason.HotTierMissing,
+                    "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools");
+        }
+        return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.message()))
                 .orElseGet(() -> condition(report, ConditionReason.NoActionNeeded, "no action needed"));
     }
 
@@ -114,7 +131,7 @@ return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.messa
                 .flatMap(n -> report.seen().pod(n.node()).stream())
                 .flatMap(pod -> created(pod).map(at -> at.plus(GRACE_PERIOD)).stream());
         Stream<Instant> unready = report.unreadySince().values().stream().map(since -> since.plus(READINESS));
-return Stream.of(inspection, unscheduled, unready).flatMap(moments -> moments);
+        return Stream.of(inspection, unscheduled, unready).flatMap(moments -> moments);
     }
 
     private static Condition condition(ReconcileResult report, ConditionReason reason, String message) {
@@ -130,13 +147,27 @@ return Stream.of(inspection, unscheduled, unready).flatMap(moments -> moments);
     }
 
     /** A restart of the operator loses the times, but not what the condition already says. */
-private static boolean staysUnready(ReconcileResult report, NodePlan node) {
-Instant since = report.unreadySince().get(node.node());
-boolean reported = Conditions.find(report.cluster(), ConditionType.Stalled.name()).filter(ConditionReason.NodesNotReady::isOf).isPresent();
-return since != null && (reported || since.isBefore(report.now().minus(READINESS)));
-}
+    private static boolean staysUnready(ReconcileResult report, NodePlan node) {
+        Instant since = report.unreadySince().get(node.node());
+        boolean reported = Conditions.find(report.cluster(), ConditionType.Stalled.name())
+                .filter(ConditionReason.NodesNotReady::isOf)
+                .isPresent();
+        return since != null && (reported || since.isBefore(report.now().minus(READINESS)));
+    }
 
-private static boolean isUnschedulable(ReconcileResult report, NodePlan node) {
+    private static boolean isRedWithoutHotTier(ReconcileResult report) {
+        boolean hasHotTier = report.cluster().getSpec().nodePools().stream()
+                .flatMap(pool -> pool.roles().stream())
+                .anyMatch(role -> role == NodeRole.DATA || role == NodeRole.DATA_HOT);
+        return !hasHotTier
+                && report.missing().isEmpty()
+                && report.facts()
+                        .map(ElasticsearchFacts.Known::health)
+                        .filter(health -> health.status() == ClusterHealth.Status.RED && health.unassignedShards() > 0)
+                        .isPresent();
+    }
+
+    private static boolean isUnschedulable(ReconcileResult report, NodePlan node) {
         return node.state() == NodeCondition.State.Scheduling
                 && report.seen()
                         .pod(node.node())

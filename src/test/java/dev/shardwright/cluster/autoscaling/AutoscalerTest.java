@@ -193,6 +193,13 @@ class AutoscalerTest {
                         3,
                         "1Gi"),
                 of(
+                        "the size of a shard is not known, but the used disk of its node fits",
+                        low(s -> s.full(10, 10, 10)
+                                .answers(a -> a.shards("logs/0: es-data-2").unknownSizes())),
+                        "ScaledDown",
+                        2,
+                        "1Gi"),
+                of(
                         "not green",
                         low(s -> s.answers(a -> a.health(ClusterHealth.Status.YELLOW))),
                         "ClusterNotGreen",

@@ -108,6 +108,13 @@ class EveryRuleHoldsTest {
         cases.put(
                 NodeRule.OtherNodesOutdated,
                 new Case(restart().wantsWith("update: {maxUnavailable: 4}"), "es-master-2"));
+        cases.put(
+                NodeRule.ColderTierOutdated,
+                new Case(
+                        Scene.running(MASTERS, "warm 1 data_warm", "hot 2 data_hot,data_content")
+                                .version("8.19.4", "8.19.21")
+                                .behind("warm"),
+                        "es-hot-1"));
         cases.put(NodeRule.StatefulSetOutdated, new Case(restart().behind("data"), "es-data-2"));
         cases.put(
                 NodeRule.ClusterNotHealthy,

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
@@ -13,6 +12,7 @@ import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Shutdowns.Entry;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -323,21 +323,38 @@ class RestartRulesTest {
     }
 
     @Test
-void registeredNodeKeepsItsTurnAlthoughTheRegistrationMakesItUnready() {
-for (UnaryOperator<Pods> state : List.<UnaryOperator<Pods>>of(Pods::ready, Pods::running)) {
-Scene scene = scene().pod("es-data-0", state).answers(a -> a.shutdowns(ours("es-data-0")));
-assertThat(scene.replaced()).containsExactly("es-data-0");
-assertThat(scene.steps()).isEmpty();
-}
-}
+    void registeredNodeKeepsItsTurnAlthoughTheRegistrationMakesItUnready() {
+        for (UnaryOperator<Pods> state : List.<UnaryOperator<Pods>>of(Pods::ready, Pods::running)) {
+            Scene scene = scene().pod("es-data-0", state).answers(a -> a.shutdowns(ours("es-data-0")));
+            assertThat(scene.replaced()).containsExactly("es-data-0");
+            assertThat(scene.steps()).isEmpty();
+        }
+    }
 
-private static Entry ours(String node) {
+    private static Scene blockedWarmTier() {
+        return Scene.running(MASTERS, "warm 1 data_warm", "hot 2 data_hot,data_content")
+                .behind("warm");
+    }
+
+    @Test
+    void tierWaitsForAColderOneOnlyDuringAnUpgrade() {
+        assertThat(blockedWarmTier().changed().replaced()).containsExactly("es-hot-1");
+        Scene upgrade = blockedWarmTier().version("8.19.4", "8.19.21");
+        assertThat(upgrade.replaced()).isEmpty();
+        assertThat(upgrade.node("es-hot-1").message()).contains("waits for es-warm-0 to run 8.19.21");
+        assertThat(upgrade.pod("es-hot-0", Pods::running).replaced())
+                .as("a node that is not ready can be corrected")
+                .containsExactly("es-hot-0");
+    }
+
+    private static Entry ours(String node) {
         return new Entry(Answer.id(node), "RESTART", REASON);
     }
 
     @Test
     void registrationOfAnotherNodeClientOrTypeDoesNotCount() {
-        for (Entry entry : List.of(ours("es-master-1"),
+        for (Entry entry : List.of(
+                ours("es-master-1"),
                 new Entry("id-es-data-2", "restart", "maintenance"),
                 new Entry("id-es-data-2", "remove", REASON))) {
             assertThat(scene().answers(a -> a.shutdowns(entry)).blockedBy("es-data-2"))
@@ -357,10 +374,12 @@ private static Entry ours(String node) {
     static Stream<Arguments> leftBehind() {
         return Stream.of(
                 left("its node is back", s -> {}),
-left("its node is back, but not ready", s -> s.pod("es-data-2", Pods::running)),
-left("the cluster is paused", s -> s.changed().wantsWith("paused: true")),
-left("the spec is not valid", s -> s.wantsWith("config: {node.roles: [data]}")),
-left("a rule blocks its restart now", s -> s.changed().pod("es-data-2", Pods::running).answers(a -> a.shards("logs/0: es-data-2"))),
+                left("its node is back, but not ready", s -> s.pod("es-data-2", Pods::running)),
+                left("the cluster is paused", s -> s.changed().wantsWith("paused: true")),
+                left("the spec is not valid", s -> s.wantsWith("config: {node.roles: [data]}")),
+                left(
+                        "a rule blocks its restart now",
+                        s -> s.changed().pod("es-data-2", Pods::running).answers(a -> a.shards("logs/0: es-data-2"))),
                 left("its node is to be removed", s -> s.wants(MASTERS, "data 2 data")
                         .answers(a -> a.setting("enable", "none").shards("x/0: es-data-2 es-data-0"))),
                 left("its node is not the next one", s -> s.changed().pod("es-data-0", Pods::running)),
@@ -390,7 +409,8 @@ left("a rule blocks its restart now", s -> s.changed().pod("es-data-2", Pods::ru
                 left(
                         "its pod is terminating",
                         s -> s.pod("es-data-2", p -> p.ready().leaving())),
-                left("its node is listed with the previous pod", s -> s.pod("es-data-2", Pods::running).answers(a -> a.inPod("es-data-2", "previous"))),
+                left("its node is listed with the previous pod", s -> s.pod("es-data-2", Pods::running)
+                        .answers(a -> a.inPod("es-data-2", "previous"))),
                 left("its node is down", s -> s.away("es-data-2")),
                 left(
                         "another client created it",

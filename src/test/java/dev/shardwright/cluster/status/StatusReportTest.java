@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import java.util.Map;
 import static dev.shardwright.cluster.Fixtures.MASTERS;
 import static dev.shardwright.cluster.Fixtures.NODES;
 import static dev.shardwright.cluster.Fixtures.NOW;
@@ -34,6 +33,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -395,6 +395,15 @@ class StatusReportTest {
         Plan plan = Planner.plan(of, world.observe(), now);
         PollMode mode = plan.nothingLeftBehind() ? PollMode.STEADY : PollMode.ACTIVE;
         return new ReconcileResult(
-                of, world.observe(), plan, List.of(), Fixtures.noCredentials(), failures, mode, Optional.empty(), Map.of(), now);
+                of,
+                world.observe(),
+                plan,
+                List.of(),
+                Fixtures.noCredentials(),
+                failures,
+                mode,
+                Optional.empty(),
+                Map.of(),
+                now);
     }
 }

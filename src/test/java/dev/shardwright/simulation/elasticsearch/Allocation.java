@@ -2,6 +2,7 @@ package dev.shardwright.simulation.elasticsearch;
 
 import dev.shardwright.elasticsearch.ClusterSettings;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,13 +30,17 @@ public final class Allocation {
         return node.holdsShards()
                 && !shard.isOn(node)
                 && !isFilteredOut(shard.index(), node)
+                && routing.isInTier(shard.index(), node)
                 && isNewEnough(shard, node)
-                && used(node, routing) + shard.index().shardBytes() <= percent(node, LOW);
+                && (shard.index().isPartiallyMounted()
+                        || used(node, routing) + shard.index().shardBytes() <= percent(node, LOW));
     }
 
     /** Whether a copy may stay where it is. */
     boolean keeps(Shard shard, EsNode node, Routing routing) {
-        return !isFilteredOut(shard.index(), node) && used(node, routing) <= percent(node, HIGH);
+        return !isFilteredOut(shard.index(), node)
+                && routing.isInTier(shard.index(), node)
+                && (shard.index().isPartiallyMounted() || used(node, routing) <= percent(node, HIGH));
     }
 
     /** A shard copy is never allocated to a node with an older version than the node of the primary. */
@@ -70,7 +75,9 @@ public final class Allocation {
                 .filter(s -> !node.volume().copies().containsKey(s) && s.isOn(node))
                 .mapToLong(s -> s.index().shardBytes())
                 .sum();
-        return held + coming;
+        // A dedicated frozen node reserves most of its disk for the cache.
+        long cache = node.roles().equals(List.of("data_frozen")) ? percent(node, HIGH) : 0;
+        return held + coming + cache;
     }
 
     private static long percent(EsNode node, int percent) {

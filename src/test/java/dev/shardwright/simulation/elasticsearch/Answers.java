@@ -102,11 +102,14 @@ final class Answers {
     }
 
     List<IndexInfo> indices() {
-        long dataNodes = cluster.members().stream().filter(EsNode::holdsShards).count();
+
         return cluster.routing().indices().stream()
                 .map(i -> new IndexInfo(
                         i.name(),
-                        i.replicas(dataNodes),
+                        i.replicas(cluster.members().stream()
+                                .filter(n ->
+                                        n.holdsShards() && cluster.routing().isInTier(i, n))
+                                .count()),
                         i.autoExpands(),
                         Optional.of(i.createdVersion()),
                         i.allocation()))

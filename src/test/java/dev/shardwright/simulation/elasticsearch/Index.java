@@ -6,6 +6,9 @@ import java.util.stream.IntStream;
 
 /** An index and its shards. */
 public final class Index {
+    public static final String TIERS = "include._tier_preference";
+    public static final String IGNORES_WATERMARKS = "disk.watermark.ignore";
+
     private final String name;
     private int replicas;
     private final boolean autoExpands;
@@ -67,6 +70,16 @@ public final class Index {
 
     Map<String, String> allocation() {
         return allocation;
+    }
+
+    /** The preferred data tiers, in order; empty if any data node may hold it. */
+    List<String> tiers() {
+        return allocation.containsKey(TIERS) ? List.of(allocation.get(TIERS).split(",", -1)) : List.of();
+    }
+
+    /** Whether it is a partially mounted snapshot: its data is in the repository, and nodes only cache it. */
+    public boolean isPartiallyMounted() {
+        return "true".equals(allocation.get(IGNORES_WATERMARKS));
     }
 
     public List<Shard> shards() {

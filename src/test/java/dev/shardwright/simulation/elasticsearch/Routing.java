@@ -122,10 +122,28 @@ public final class Routing {
         cluster.changed();
     }
 
+    /** Whether a node is in the first preferred tier of an index that has a member. */
+    public boolean isInTier(Index index, EsNode node) {
+        return index.tiers().isEmpty() || tier(index).filter(node::serves).isPresent();
+    }
+
+    private Optional<String> tier(Index index) {
+        return index.tiers().stream()
+                .filter(tier -> cluster.members().stream().anyMatch(n -> n.serves(tier)))
+                .findFirst();
+    }
+
+    /** Whether a shard has never started, because no member is in one of its tiers. */
+    private boolean lacksTier(Shard shard) {
+        return shard.inSync().isEmpty()
+                && !shard.index().tiers().isEmpty()
+                && tier(shard.index()).isEmpty();
+    }
+
     private void resize(Shard shard) {
-        // Auto-expanded replicas do not count nodes that allocation filters exclude.
+        // Auto-expanded replicas do not count nodes of other tiers, or that allocation filters exclude.
         long nodes = dataNodes().stream()
-                .filter(n -> !allocation.isFilteredOut(shard.index(), n))
+                .filter(n -> !allocation.isFilteredOut(shard.index(), n) && isInTier(shard.index(), n))
                 .count();
         int wanted = 1 + shard.index().replicas(nodes);
         while (shard.copies().size() < wanted) {
@@ -245,6 +263,7 @@ public final class Routing {
     /** Returns a shard without an active primary, or with a copy that is initializing or could be assigned. */
     public Optional<Shard> recovering() {
         return shards.stream()
+                .filter(s -> !lacksTier(s))
                 .filter(s -> s.primary().filter(Copy::isActive).isEmpty()
                         || s.copies().stream().anyMatch(c -> !c.isActive() && (c.isAssigned() || best(s).isPresent())))
                 .findFirst();

@@ -18,6 +18,7 @@ import dev.shardwright.simulation.Fault;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,7 @@ public final class SimApi implements ElasticsearchApi {
     private final Answers answers;
     private boolean knowsShutdowns;
     private List<String> endpoints = List.of();
+    private final Set<String> withoutSize = new HashSet<>();
     private int failures;
     private int gaps;
     private final Cached<ClusterHealth> health = new Cached<>();
@@ -76,9 +78,16 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     /** From now on, the version has the node-shutdown API. */
-public void offerShutdowns() { knowsShutdowns = true; }
+    public void offerShutdowns() {
+        knowsShutdowns = true;
+    }
 
-/** Sets the nodes that receive the requests. */
+    /** From now on, the statistics leave out an index. */
+    public void hideSizeOf(String index) {
+        withoutSize.add(index);
+    }
+
+    /** Sets the nodes that receive the requests. */
     public void ask(List<String> nodes) {
         endpoints = List.copyOf(nodes);
     }
@@ -126,7 +135,9 @@ public void offerShutdowns() { knowsShutdowns = true; }
 
     @Override
     public Reply<List<ShardCopy>> shardSizes() {
-        return ask(() -> withGaps(shards.get(answers::shards)));
+        return ask(() -> withGaps(shards.get(answers::shards).stream()
+                .filter(copy -> !withoutSize.contains(copy.index()))
+                .toList()));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.shardwright.simulation.elasticsearch;
 
-import java.util.HashSet;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +29,8 @@ public final class SimElasticsearch {
     private final Set<EsNode> missed = new LinkedHashSet<>(); // stopped, and detected as failed
     private final Set<EsNode> ready = new LinkedHashSet<>();
     private final Set<EsNode> probedByPort = new HashSet<>();
-private final Set<EsNode> brokenProbes = new HashSet<>();
-private final Formation formation;
+    private final Set<EsNode> brokenProbes = new HashSet<>();
+    private final Formation formation;
     private BiConsumer<EsNode, Boolean> readiness = (node, is) -> {};
     private Optional<EsNode> master = Optional.empty();
     private boolean committed;
@@ -62,15 +62,21 @@ private final Formation formation;
     }
 
     /** The kubelet probes the readiness port of this process, instead of asking it for the master. */
-public void probeByPort(EsNode node) { probedByPort.add(node); }
+    public void probeByPort(EsNode node) {
+        probedByPort.add(node);
+    }
 
-/** Makes the readiness probe of a process fail or work again, although the process stays in the cluster. */
-public void breakProbe(EsNode node, boolean broken) {
-if (broken) { brokenProbes.add(node); } else { brokenProbes.remove(node); }
-touched();
-}
+    /** Makes the readiness probe of a process fail or work again, although the process stays in the cluster. */
+    public void breakProbe(EsNode node, boolean broken) {
+        if (broken) {
+            brokenProbes.add(node);
+        } else {
+            brokenProbes.remove(node);
+        }
+        touched();
+    }
 
-/** Stops a process gracefully. The other nodes detect this within a second. */
+    /** Stops a process gracefully. The other nodes detect this within a second. */
     public void stop(EsNode node) {
         end(node, random.between(50, 900));
     }
@@ -227,11 +233,13 @@ touched();
     }
 
     /** The readiness port is closed while the cluster state has a shutdown record of any type for the node id. */
-private boolean passesProbe(EsNode node) {
-return isReady(node) && !brokenProbes.contains(node) && !(probedByPort.contains(node) && routing.shutdowns().containsKey(node.id()));
-}
+    private boolean passesProbe(EsNode node) {
+        return isReady(node)
+                && !brokenProbes.contains(node)
+                && !(probedByPort.contains(node) && routing.shutdowns().containsKey(node.id()));
+    }
 
-/** Whether a process is in a cluster that has a master. */
+    /** Whether a process is in a cluster that has a master. */
     public boolean isReady(EsNode node) {
         return alive.contains(node) && members.contains(node) && master.isPresent();
     }

@@ -5,10 +5,12 @@ import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Guarantee 5: the operator never stops two nodes with copies of the same shard at once, and never stops the node with
- * the only started copy. Exceptions: there is no second data node, or the user has overridden the rule.
+ * the only started copy. Exceptions: there is no second node in the tier of the shard, its data is in a snapshot
+ * repository, or the user has overridden the rule.
  */
 final class CopiesKept implements Guarantee {
     private final Downtime downtime;
@@ -47,7 +49,12 @@ final class CopiesKept implements Guarantee {
                 .anyMatch(n -> !takeDown.nodes().contains(n.name()));
         boolean serves =
                 shard.active().anyMatch(c -> c.node().filter(node::equals).isPresent());
-        if (serves && !another) {
+        boolean avoidable = !shard.index().isPartiallyMounted()
+                && Stream.concat(world.elasticsearch().liveMembers().stream(), downtime.processes())
+                        .anyMatch(n -> !n.name().equals(node.name())
+                                && n.holdsShards()
+                                && world.elasticsearch().routing().isInTier(shard.index(), n));
+        if (serves && !another && avoidable) {
             throw broken(node, " is stopped and holds the only started copy of ", shard);
         }
     }

@@ -38,6 +38,7 @@ public final class Guarantees implements OperatorWrites {
                 new RelocationsFinish(),
                 new RestartAnnounced(),
                 new MastersLast(),
+                new ColderTiersFirst(),
                 new RestartHasReason(),
                 new ReplacedBeforeLeaving(downtime),
                 new OneVotingExclusionAtATime(),

@@ -55,7 +55,8 @@ final class MastersLast implements Guarantee {
                 .findFirst();
     }
 
-    private static Optional<ElasticVersion> next(World world, String node) {
+    /** The version with which the pod of a node is created again. */
+    static Optional<ElasticVersion> next(World world, String node) {
         return world.store()
                 .get(StatefulSet.class, node.substring(0, node.lastIndexOf('-')))
                 .map(s -> s.getSpec()

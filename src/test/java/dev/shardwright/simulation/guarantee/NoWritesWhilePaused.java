@@ -1,7 +1,7 @@
 package dev.shardwright.simulation.guarantee;
 
-import dev.shardwright.elasticsearch.ElasticsearchStep;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.elasticsearch.ElasticsearchStep;
 import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
@@ -15,10 +15,12 @@ final class NoWritesWhilePaused implements Guarantee {
         }
     }
 
-@Override
-public void after(World world, ReconcileResult result) {
-for (ElasticsearchStep step : result.plan().elasticsearchSteps()) {
-if (result.cluster().getSpec().paused() && !(step instanceof ElasticsearchStep.ForgetShutdown)) {
-throw broken(step, " is requested while the cluster is paused");
-}}}
+    @Override
+    public void after(World world, ReconcileResult result) {
+        for (ElasticsearchStep step : result.plan().elasticsearchSteps()) {
+            if (result.cluster().getSpec().paused() && !(step instanceof ElasticsearchStep.ForgetShutdown)) {
+                throw broken(step, " is requested while the cluster is paused");
+            }
+        }
+    }
 }

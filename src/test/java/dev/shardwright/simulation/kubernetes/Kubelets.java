@@ -172,9 +172,9 @@ public final class Kubelets {
         report(pod, process.status(false));
         trace.log("kubelet", "starts ", node.name(), ", ", version, ", ", prepare.report());
         if (pod.getSpec().getContainers().getFirst().getReadinessProbe().getTcpSocket() != null) {
-elasticsearch.probeByPort(node);
-}
-elasticsearch.start(node);
+            elasticsearch.probeByPort(node);
+        }
+        elasticsearch.start(node);
     }
 
     private static boolean cannotBePulled(String image) {
