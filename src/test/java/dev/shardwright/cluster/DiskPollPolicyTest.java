@@ -15,6 +15,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,7 @@ class DiskPollPolicyTest {
                         List.of(),
                         PollMode.STEADY,
                         Optional.empty(),
+                        Map.of(),
                         now));
     }
 

@@ -13,6 +13,7 @@ import dev.shardwright.cluster.status.ReconcileResult;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class RequeuePolicyTest {
                 List.of(),
                 PollMode.STEADY,
                 Optional.empty(),
+                Map.of(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report).filter(Duration.ofSeconds(1)::equals))
                 .matches(after -> after.isPresent() == soon);
@@ -93,6 +95,7 @@ class RequeuePolicyTest {
                 List.of(),
                 PollMode.STEADY,
                 Optional.empty(),
+                Map.of(),
                 Fixtures.NOW);
         assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report))
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
@@ -134,6 +137,7 @@ class RequeuePolicyTest {
                 List.of(),
                 PollMode.STEADY,
                 Optional.empty(),
+                Map.of(),
                 Fixtures.NOW);
         return new RequeuePolicy().after(new ResourceID("es", "ns"), report);
     }

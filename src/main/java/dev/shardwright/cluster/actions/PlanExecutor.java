@@ -57,11 +57,13 @@ public final class PlanExecutor {
 
     private List<ApplyFailure> steps(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         if (!plan.mayAct()) {
+            removeShutdowns(cluster, plan);
             return plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : List.of();
         }
         PoolObjects pools = new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
         List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
         if (!failures.isEmpty()) {
+            removeShutdowns(cluster, plan);
             if (plan.mayMaintain()) {
                 failures.addAll(maintain(cluster, seen, plan, credentials));
             }
@@ -92,6 +94,12 @@ public final class PlanExecutor {
             elasticsearch.request(ResourceID.fromResource(cluster), plan.elasticsearchSteps());
         }
         return List.copyOf(failures);
+    }
+
+    private void removeShutdowns(ElasticCluster cluster, Plan plan) {
+        if (!plan.shutdownRemovals().isEmpty()) {
+            elasticsearch.request(ResourceID.fromResource(cluster), plan.shutdownRemovals());
+        }
     }
 
     /** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */

@@ -9,6 +9,7 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.elasticsearch.Roles;
+import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ordinals;
@@ -120,6 +121,7 @@ final class NodeInventory {
                 pod,
                 claim,
                 member,
+                member.flatMap(this::shutdown),
                 zone(pod),
                 idle);
     }
@@ -201,6 +203,13 @@ final class NodeInventory {
             }
         });
         return roles;
+    }
+
+    private Optional<Shutdowns.Entry> shutdown(ElasticsearchFacts.Node member) {
+        return seen.elasticsearch().known().flatMap(ElasticsearchFacts.Known::details).stream()
+                .flatMap(ShutdownPlanner::registrations)
+                .filter(entry -> entry.nodeId().equals(member.id()))
+                .findFirst();
     }
 
     private Optional<String> zone(Optional<Pod> pod) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param paused whether the user paused the cluster
  * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion or shutdown registration of the
  *     operator
+ * @param readsShutdowns whether the next polls must read the shutdown registrations; empty if the facts do not show it
  * @param evictionsAllowed whether Kubernetes may evict a node; empty if Elasticsearch was not asked yet
  */
 public record Plan(
@@ -33,6 +34,7 @@ public record Plan(
         List<Problem> problems,
         boolean paused,
         boolean nothingLeftBehind,
+        Optional<Boolean> readsShutdowns,
         Optional<Boolean> evictionsAllowed) {
 
     /** Whether objects may be changed in this reconcile. */
@@ -43,6 +45,13 @@ public record Plan(
     /** Whether the credentials of a running cluster are kept up to date although its spec may not be applied. */
     public boolean mayMaintain() {
         return bootstrap.problem().isEmpty() && bootstrap.state() == BootstrapStatus.State.Complete && !paused;
+    }
+
+    /** The steps that are taken even if the spec is not applied: a registered restart keeps a pod unready. */
+    public List<ElasticsearchStep> shutdownRemovals() {
+        return elasticsearchSteps.stream()
+                .filter(ElasticsearchStep.ForgetShutdown.class::isInstance)
+                .toList();
     }
 
     /** Whether every node is as required and no change is in progress. */

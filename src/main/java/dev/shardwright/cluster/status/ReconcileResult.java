@@ -20,6 +20,7 @@ import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param pollMode how often Elasticsearch is polled from now on: {@code STEADY} only when a poll has shown that nothing
  *     of a change is left in it
  * @param capacity whether the disks are large enough; empty if it is not known
+ * @param unreadySince by node: since when Elasticsearch lists it while its pod is not ready
  */
 public record ReconcileResult(
         ElasticCluster cluster,
@@ -41,6 +43,7 @@ public record ReconcileResult(
         List<ApplyFailure> failures,
         PollMode pollMode,
         Optional<CapacityRisk> capacity,
+        Map<String, Instant> unreadySince,
         Instant now) {
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started

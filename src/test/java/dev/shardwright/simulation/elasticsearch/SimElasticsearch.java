@@ -5,6 +5,7 @@ import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,8 @@ public final class SimElasticsearch {
     private final Set<EsNode> members = new LinkedHashSet<>();
     private final Set<EsNode> missed = new LinkedHashSet<>(); // stopped, and detected as failed
     private final Set<EsNode> ready = new LinkedHashSet<>();
+    private final Set<EsNode> probedByPort = new HashSet<>();
+    private final Set<EsNode> brokenProbes = new HashSet<>();
     private final Formation formation;
     private BiConsumer<EsNode, Boolean> readiness = (node, is) -> {};
     private Optional<EsNode> master = Optional.empty();
@@ -56,6 +59,21 @@ public final class SimElasticsearch {
     public void start(EsNode node) {
         alive.add(node);
         soon(300, 2_500);
+    }
+
+    /** The kubelet probes the readiness port of this process, instead of asking it for the master. */
+    public void probeByPort(EsNode node) {
+        probedByPort.add(node);
+    }
+
+    /** Makes the readiness probe of a process fail or work again, although the process stays in the cluster. */
+    public void breakProbe(EsNode node, boolean broken) {
+        if (broken) {
+            brokenProbes.add(node);
+        } else {
+            brokenProbes.remove(node);
+        }
+        touched();
     }
 
     /** Stops a process gracefully. The other nodes detect this within a second. */
@@ -202,16 +220,23 @@ public final class SimElasticsearch {
 
     private void reportReadiness() {
         for (EsNode node : List.copyOf(ready)) {
-            if (!isReady(node)) {
+            if (!passesProbe(node)) {
                 ready.remove(node);
                 readiness.accept(node, false);
             }
         }
         for (EsNode node : List.copyOf(members)) {
-            if (isReady(node) && ready.add(node)) {
+            if (passesProbe(node) && ready.add(node)) {
                 readiness.accept(node, true);
             }
         }
+    }
+
+    /** The readiness port is closed while the cluster state has a shutdown record of any type for the node id. */
+    private boolean passesProbe(EsNode node) {
+        return isReady(node)
+                && !brokenProbes.contains(node)
+                && !(probedByPort.contains(node) && routing.shutdowns().containsKey(node.id()));
     }
 
     /** Whether a process is in a cluster that has a master. */

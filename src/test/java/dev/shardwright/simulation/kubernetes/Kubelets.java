@@ -171,6 +171,9 @@ public final class Kubelets {
         running.put(pod.getMetadata().getUid(), process);
         report(pod, process.status(false));
         trace.log("kubelet", "starts ", node.name(), ", ", version, ", ", prepare.report());
+        if (pod.getSpec().getContainers().getFirst().getReadinessProbe().getTcpSocket() != null) {
+            elasticsearch.probeByPort(node);
+        }
         elasticsearch.start(node);
     }
 
