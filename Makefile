@@ -24,6 +24,12 @@ demo: ## Starts Kubernetes, the operator and a five-node Elasticsearch, and wait
 .PHONY: test
 test: test-tools kube browser ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
 	@dev/maven test
+	@. dev/versions && dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
+
+.PHONY: test-kubernetes
+test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API server of each supported minor version
+	@$(MVN) test-compile
+	@. dev/versions && dev/test-kubernetes $$EARLIER_KUBERNETES $$KUBERNETES
 
 .PHONY: test-tools
 test-tools:
@@ -78,7 +84,7 @@ image: jar ## Builds the operator's image without Docker, into the cache
 kube: ## Downloads or builds the programs of Kubernetes and Prometheus that tests use
 	@dev/require-linux "The API server of the tests"
 	@dev/require-jdk
-	@. dev/versions && dev/cluster build etcd kube-apiserver kubectl promtool helm-$$HELM_3 helm-$$HELM_4
+	@. dev/versions && dev/cluster build etcd kube-apiserver kubectl promtool helm-$$HELM_3 helm-$$HELM_4 kube-apiserver-$${EARLIER_KUBERNETES%% *}
 
 .PHONY: browser
 browser: ## Installs Chromium for the tests of the console, if there is no browser

@@ -399,7 +399,8 @@ spec:
                       resources:
                         description: "CPU and memory of the Elasticsearch container.\
                           \ Default: 2Gi of memory, requested and limited, and no\
-                          \ CPU request. Set requests.memory equal to limits.memory.\
+                          \ CPU request. Set requests.memory equal to limits.memory:\
+                          \ the condition Stalled reports a request above its limit.\
                           \ You can also set them in podTemplate, but not both to\
                           \ different values."
                         properties:
@@ -431,7 +432,9 @@ spec:
                       roles:
                         description: "Roles of the nodes, as in node.roles. An empty\
                           \ list means coordinating-only nodes. At least one pool\
-                          \ must have master, and at least one must have data or data_content."
+                          \ must have master, and at least one must have data or data_content.\
+                          \ Without data, a new cluster also needs data_hot: the condition\
+                          \ Stalled reports it."
                         items:
                           enum:
                             - data
@@ -500,22 +503,18 @@ spec:
                       - fieldPath: .roles
                         message: "roles: voting_only needs the role master too"
                         rule: '!(''voting_only'' in self.roles) || ''master'' in self.roles'
-                      - fieldPath: .resources
+                      - fieldPath: .resources.limits
                         message: "resources: every request and limit must be a quantity,\
                           \ for example cpu: 500m, memory: 2Gi"
-                        rule: (!has(self.resources) || !has(self.resources.limits)
-                          || !has(self.resources.limits.memory) || isQuantity(string(self.resources.limits.memory)))
-                          && (!has(self.resources) || !has(self.resources.requests)
-                          || !has(self.resources.requests.memory) || isQuantity(string(self.resources.requests.memory)))
-                      - fieldPath: .resources
-                        message: "resources: a request must not be above its limit;\
-                          \ for memory set both to the same value"
                         rule: '!has(self.resources) || !has(self.resources.limits)
-                          || !has(self.resources.requests) || !has(self.resources.requests.memory)
-                          || !has(self.resources.limits.memory) || !isQuantity(string(self.resources.requests.memory))
-                          || !isQuantity(string(self.resources.limits.memory)) ||
-                          quantity(string(self.resources.requests.memory)).compareTo(quantity(string(self.resources.limits.memory)))
-                          <= 0'
+                          || !has(self.resources.limits.memory) || type(self.resources.limits.memory)
+                          == int || isQuantity(self.resources.limits.memory)'
+                      - fieldPath: .resources.requests
+                        message: "resources: every request and limit must be a quantity,\
+                          \ for example cpu: 500m, memory: 2Gi"
+                        rule: '!has(self.resources) || !has(self.resources.requests)
+                          || !has(self.resources.requests.memory) || type(self.resources.requests.memory)
+                          == int || isQuantity(self.resources.requests.memory)'
                       - fieldPath: .heap
                         message: "heap must be below resources.limits.memory: Elasticsearch\
                           \ needs about the same amount of memory outside the heap;\
@@ -526,10 +525,10 @@ spec:
                           \ + '): Elasticsearch needs about the same amount of memory\
                           \ outside the heap; raise the limit, lower heap, or remove\
                           \ heap (default: half of the limit)'"
-                        rule: '!has(self.heap) || !isQuantity(self.heap) || !has(self.resources)
-                          || !has(self.resources.limits) || !has(self.resources.limits.memory)
-                          || !isQuantity(string(self.resources.limits.memory)) ||
-                          quantity(self.heap).isLessThan(quantity(string(self.resources.limits.memory)))'
+                        rule: "!has(self.heap) || !isQuantity(self.heap) || !has(self.resources)\
+                          \ || !has(self.resources.limits) || !has(self.resources.limits.memory)\
+                          \ || (type(self.resources.limits.memory) == int ? quantity(self.heap).asApproximateFloat()\
+                          \ < double(self.resources.limits.memory) : quantity(self.heap).isLessThan(quantity(self.resources.limits.memory)))"
                       - fieldPath: .heap
                         message: "heap must be below the memory limit, which is 2Gi\
                           \ by default: set resources.limits.memory to about twice\
@@ -659,7 +658,10 @@ spec:
                         \ and UpgradeBlocked for the check before an upgrade to another\
                         \ major version. This can make data unavailable, and can lose\
                         \ data of shards with a single copy. Remove the entries when\
-                        \ the change is done. The condition Overridden lists them."
+                        \ the change is done. The condition Overridden lists them.\
+                        \ Earlier names work too: HealthAllows for ClusterNotHealthy,\
+                        \ OtherCopiesStarted for OnlyCopyOfShard, DrainCanEnd for\
+                        \ NoRoomForShards, and ReplacementsJoined for ReplacementsNotJoined."
                       items:
                         enum:
                           - ClusterNotHealthy
@@ -667,6 +669,10 @@ spec:
                           - OnlyCopyOfShard
                           - ReplacementsNotJoined
                           - UpgradeBlocked
+                          - DrainCanEnd
+                          - HealthAllows
+                          - OtherCopiesStarted
+                          - ReplacementsJoined
                         type: string
                       maxItems: 10
                       type: array
@@ -693,7 +699,8 @@ spec:
                 version:
                   description: "Version of Elasticsearch: 7.17.x, 8.x.y or 9.x.y,\
                     \ for example 9.5.3. It cannot be lowered. To go from 7.17 to\
-                    \ 9, upgrade to 8.19 first."
+                    \ 9, upgrade to 8.19 first. An upgrade needs a version that was\
+                    \ released after the running one."
                   maxLength: 20
                   type: string
                   x-kubernetes-validations:
@@ -941,14 +948,15 @@ spec:
               rule: "self.spec.version == oldSelf.spec.version || !has(oldSelf.status)\
                 \ || !has(oldSelf.status.version) || !oldSelf.status.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\
                 \ || !self.spec.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\
-                \ || [oldSelf.status.version, self.spec.version].map(v, int(v.split('.')[0])\
-                \ * 10000 + int(v.split('.')[1]) * 100 + int(v.split('.')[2])).isSorted()"
+                \ || int(oldSelf.status.version.split('.')[0]) * 10000 + int(oldSelf.status.version.split('.')[1])\
+                \ * 100 + int(oldSelf.status.version.split('.')[2]) <= int(self.spec.version.split('.')[0])\
+                \ * 10000 + int(self.spec.version.split('.')[1]) * 100 + int(self.spec.version.split('.')[2])"
             - fieldPath: .spec.version
               message: "spec.version cannot be upgraded to 9 directly: upgrade to\
                 \ 8.19 first"
               messageExpression: "'spec.version cannot be upgraded from ' + oldSelf.status.version\
                 \ + ' to ' + self.spec.version + ' directly: upgrade to 8.19 first,\
-                \ then to ' + self.spec.version"
+                \ then to the newest 9.x'"
               rule: "self.spec.version == oldSelf.spec.version || !has(oldSelf.status)\
                 \ || !has(oldSelf.status.version) || !oldSelf.status.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\
                 \ || !self.spec.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\

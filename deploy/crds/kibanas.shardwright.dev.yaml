@@ -364,9 +364,9 @@ spec:
                   message: "resources: every request and limit must be a quantity,\
                     \ for example cpu: 500m, memory: 2Gi"
                   rule: (!has(self.resources) || !has(self.resources.limits) || !has(self.resources.limits.memory)
-                    || isQuantity(string(self.resources.limits.memory))) && (!has(self.resources)
-                    || !has(self.resources.requests) || !has(self.resources.requests.memory)
-                    || isQuantity(string(self.resources.requests.memory)))
+                    || type(self.resources.limits.memory) == int || isQuantity(self.resources.limits.memory))
+                    && (!has(self.resources) || !has(self.resources.requests) || !has(self.resources.requests.memory)
+                    || type(self.resources.requests.memory) == int || isQuantity(self.resources.requests.memory))
                 - fieldPath: .resources
                   message: "resources: a request must not be above its limit; for\
                     \ memory set both to the same value"

@@ -57,6 +57,10 @@ get_official() {
     coredns) download "github.com/coredns/coredns/releases/download/$COREDNS/coredns_${COREDNS#v}_linux_$arch.tgz" ;;
     prom*) download "github.com/prometheus/prometheus/releases/download/$PROMETHEUS/prometheus-${PROMETHEUS#v}.linux-$arch.tar.gz" ;;
     helm-*) download "get.helm.sh/$1-linux-$arch.tar.gz" ;;
+    kube-apiserver-v*)
+      download "dl.k8s.io/release/${1#"$name"-}/bin/linux/$arch/$name"
+      mv "$name" "$1"
+      ;;
     *) download "dl.k8s.io/release/$KUBERNETES/bin/linux/$arch/$1" ;;
   esac
   if [ ! -f "$1" ]; then
@@ -80,6 +84,12 @@ get_from_conda_forge() {
     helm-*)
       conda_programs "kubernetes-helm=${1#helm-v}"
       mv helm "$1"
+      ;;
+    kube-apiserver-v*)
+      conda_programs "kubernetes-server=${1#kube-apiserver-v}"
+      mv kube-apiserver "$1"
+      # The other programs of the package would replace those of the current version.
+      find . -mindepth 1 ! -name "$1" -delete
       ;;
     *) conda_programs kubernetes-{server,node,client}="${KUBERNETES#v}" ;;
   esac

@@ -24,8 +24,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 + " characters; shorten one of the two names",
         fieldPath = ".spec.nodePools")
 @ValidationRule(
-        value = ElasticCluster.VERSION_KEPT + " || [oldSelf.status.version, self.spec.version].map(v,"
-                + " int(v.split('.')[0]) * 10000 + int(v.split('.')[1]) * 100 + int(v.split('.')[2])).isSorted()",
+        value = ElasticCluster.VERSION_KEPT + " || int(oldSelf.status.version.split('.')[0]) * 10000"
+                + " + int(oldSelf.status.version.split('.')[1]) * 100 + int(oldSelf.status.version.split('.')[2])"
+                + " <= int(self.spec.version.split('.')[0]) * 10000"
+                + " + int(self.spec.version.split('.')[1]) * 100 + int(self.spec.version.split('.')[2])",
         messageExpression =
                 "'spec.version cannot be lowered to ' + self.spec.version + ': nodes run ' + oldSelf.status.version"
                         + " + ', and earlier versions cannot read its data; use ' + oldSelf.status.version + ' or"
@@ -38,7 +40,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 + " || oldSelf.status.version.startsWith('9.') || oldSelf.status.version.startsWith('8.19.')"
                 + " || (oldSelf.status.version.startsWith('8.18.') && self.spec.version.startsWith('9.0.'))",
         messageExpression = "'spec.version cannot be upgraded from ' + oldSelf.status.version + ' to ' +"
-                + " self.spec.version + ' directly: upgrade to 8.19 first, then to ' + self.spec.version",
+                + " self.spec.version + ' directly: upgrade to 8.19 first, then to the newest 9.x'",
         message = "spec.version cannot be upgraded to 9 directly: upgrade to 8.19 first",
         fieldPath = ".spec.version")
 @ValidationRule(

@@ -37,7 +37,8 @@ public record ElasticClusterSpec(
                 message = "version is not supported: use 7.17.x, 8.x.y or 9.x.y, for example 9.5.3")
         @JsonPropertyDescription(
                 "Version of Elasticsearch: 7.17.x, 8.x.y or 9.x.y, for example 9.5.3. It cannot be lowered. To go"
-                        + " from 7.17 to 9, upgrade to 8.19 first.")
+                        + " from 7.17 to 9, upgrade to 8.19 first. An upgrade needs a version that was released after"
+                        + " the running one.")
         String version,
 
         @Size(min = 1, max = 500)

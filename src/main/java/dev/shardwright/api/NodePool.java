@@ -18,14 +18,19 @@ import java.util.Map;
         value = "!('voting_only' in self.roles) || 'master' in self.roles",
         message = "roles: voting_only needs the role master too",
         fieldPath = ".roles")
-@ValidationRule(value = ResourceRules.QUANTITIES, message = ResourceRules.QUANTITIES_MESSAGE, fieldPath = ".resources")
 @ValidationRule(
-        value = ResourceRules.REQUEST_WITHIN_LIMIT,
-        message = ResourceRules.REQUEST_WITHIN_LIMIT_MESSAGE,
-        fieldPath = ".resources")
+        value = ResourceRules.LIMIT_IS_QUANTITY,
+        message = ResourceRules.QUANTITIES_MESSAGE,
+        fieldPath = ".resources.limits")
 @ValidationRule(
-        value = "!has(self.heap) || !isQuantity(self.heap) || " + NodePool.NO_MEMORY_LIMIT
-                + " || quantity(self.heap).isLessThan(quantity(string(self.resources.limits.memory)))",
+        value = ResourceRules.REQUEST_IS_QUANTITY,
+        message = ResourceRules.QUANTITIES_MESSAGE,
+        fieldPath = ".resources.requests")
+@ValidationRule(
+        value = "!has(self.heap) || !isQuantity(self.heap) || " + ResourceRules.NO_LIMIT
+                + " || (type(" + ResourceRules.LIMIT + ") == int"
+                + " ? quantity(self.heap).asApproximateFloat() < double(" + ResourceRules.LIMIT + ")"
+                + " : quantity(self.heap).isLessThan(quantity(" + ResourceRules.LIMIT + ")))",
         messageExpression = "'heap (' + self.heap + ') must be below resources.limits.memory (' +"
                 + " string(self.resources.limits.memory) + '): Elasticsearch needs about the same amount of"
                 + " memory outside the heap; raise the limit, lower heap, or remove heap (default: half of the"
@@ -85,11 +90,13 @@ public record NodePool(
         @Required
         @Size(max = 12)
         @JsonPropertyDescription("Roles of the nodes, as in node.roles. An empty list means coordinating-only"
-                + " nodes. At least one pool must have master, and at least one must have data or data_content.")
+                + " nodes. At least one pool must have master, and at least one must have data or data_content."
+                + " Without data, a new cluster also needs data_hot: the condition Stalled reports it.")
         List<NodeRole> roles,
 
         @JsonPropertyDescription("CPU and memory of the Elasticsearch container. Default: 2Gi of memory, requested and"
-                + " limited, and no CPU request. Set requests.memory equal to limits.memory. You can also set"
+                + " limited, and no CPU request. Set requests.memory equal to limits.memory: the condition Stalled"
+                + " reports a request above its limit. You can also set"
                 + " them in podTemplate, but not both to different values.")
         ResourceRequirements resources,
 
@@ -128,9 +135,6 @@ public record NodePool(
                 + " these sizes to replicas and storage.size: without autoscaling, the pool gets the number of"
                 + " nodes in replicas.")
         Autoscaling autoscaling) {
-
-    static final String NO_MEMORY_LIMIT = "!has(self.resources) || !has(self.resources.limits)"
-            + " || !has(self.resources.limits.memory) || !isQuantity(string(self.resources.limits.memory))";
 
     public NodePool {
         roles = Copies.of(roles);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 
 /**
  * Rules that a user can ignore. They protect availability, and sometimes a problem can only be solved without them.
- * Stored specs may still have the earlier names, which the API server does not accept in new ones.
+ * An alias is an earlier name, which the CRD accepts too.
  */
 public enum OverridableRule {
     /** Restarts wait until the cluster is green. */

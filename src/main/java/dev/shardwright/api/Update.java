@@ -31,7 +31,9 @@ public record Update(
                 "Rules of the plan to ignore (the names in status.plan[].blockedBy), and UpgradeBlocked for the check"
                         + " before an upgrade to another major version. This can make data"
                         + " unavailable, and can lose data of shards with a single copy. Remove the entries when"
-                        + " the change is done. The condition Overridden lists them.")
+                        + " the change is done. The condition Overridden lists them. Earlier names work too: HealthAllows"
+                        + " for ClusterNotHealthy, OtherCopiesStarted for OnlyCopyOfShard, DrainCanEnd for"
+                        + " NoRoomForShards, and ReplacementsJoined for ReplacementsNotJoined.")
         List<OverridableRule> ignoreRules,
 
         @Size(max = 20)
@@ -47,6 +49,6 @@ public record Update(
     public Update {
         maxUnavailable = maxUnavailable == null ? 1 : maxUnavailable;
         maxSurge = maxSurge == null ? 1 : maxSurge;
-        ignoreRules = Copies.of(ignoreRules);
+        ignoreRules = Copies.of(ignoreRules).stream().distinct().toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.api;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -92,6 +93,7 @@ final class CrdFiles {
                 .listMap("spec.secureSettings", "secretName")
                 .listMap("spec.auth.users", "secretName")
                 .listMap("spec.auth.roles", "secretName")
+                .moreItemValues("spec.update.ignoreRules", aliases(OverridableRule.class))
                 .listMap("status.plan", "node")
                 .listMap("status.autoscaling", "pool")
                 .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST)
@@ -99,6 +101,15 @@ final class CrdFiles {
                 .maxValueLength("spec.metadata.labels", LONGEST_LABEL)
                 .maxProperties("spec.metadata.annotations", MOST_LABELS);
         resources(schema, "spec.nodePools[].resources");
+    }
+
+    /** The generator leaves out the aliases of enum constants. */
+    private static List<String> aliases(Class<? extends Enum<?>> type) {
+        return Stream.of(type.getFields())
+                .flatMap(constant -> Stream.ofNullable(constant.getAnnotation(JsonAlias.class)))
+                .flatMap(alias -> Stream.of(alias.value()))
+                .sorted()
+                .toList();
     }
 
     private static void finishSnapshotRepository(SchemaEditor schema) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -65,6 +66,13 @@ final class SchemaEditor {
         map.put("x-kubernetes-preserve-unknown-fields", true)
                 .putObject("properties")
                 .set(key, value);
+        return this;
+    }
+
+    /** Allows more values in a list of enum constants. */
+    SchemaEditor moreItemValues(String path, List<String> values) {
+        ArrayNode allowed = (ArrayNode) at(path).at("/items/enum");
+        values.forEach(allowed::add);
         return this;
     }
 

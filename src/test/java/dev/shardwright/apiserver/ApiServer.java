@@ -175,6 +175,11 @@ public final class ApiServer {
         return name;
     }
 
+    /** The minor version of Kubernetes: 29 for 1.29.4. */
+    int minorVersion() {
+        return Integer.parseInt(client.getKubernetesVersion().getMinor());
+    }
+
     public AuditLog auditLog() {
         return auditLog;
     }
@@ -247,7 +252,7 @@ public final class ApiServer {
         for (String program : KubeBinaries.PROGRAMS) {
             Path link = folder.resolve(program);
             Files.deleteIfExists(link);
-            Files.createSymbolicLink(link, binaries.resolve(program));
+            Files.createSymbolicLink(link, KubeBinaries.program(program));
         }
     }
 

@@ -99,6 +99,18 @@ class CrdValidationTest {
                         """),
                 new Create(
                         "plugins", "plugins: [analysis-icu, 'https://repo.example:8443/a_b.zip?x=1', 'file:///x.zip']"),
+                new Create(
+                        "memory in bytes",
+                        pool(
+                                "storage: {size: 1Gi}, resources: {requests: {memory: 2147483648}, limits: {memory: 2Gi}}")),
+                new Create(
+                        "no hot tier, because only the operator knows whether a cluster is new",
+                        "nodePools: [{name: all, replicas: 1, roles: [master, data_content], storage: {size: 1Gi}}]"),
+                new Create(
+                        "earlier and current names of rules",
+                        "update: {ignoreRules: [HealthAllows, DrainCanEnd, OtherCopiesStarted, ReplacementsJoined,"
+                                + " ClusterNotHealthy, NoRoomForShards, OnlyCopyOfShard, ReplacementsNotJoined,"
+                                + " UpgradeBlocked]}"),
                 new Create("own certificate", "http: {tls: {secretName: mine, disabled: false}}"),
                 new Create("TLS off", "http: {tls: {disabled: true}}"),
                 new Create("names of the certificate", "http: {tls: {subjectAltNames: [es.example.org, '::1']}}"),
@@ -177,7 +189,7 @@ class CrdValidationTest {
                         nodePools:
                         - {name: data, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
                         - {name: data, replicas: 1, roles: [data], storage: {size: 1Gi}}
-                        """, "spec.nodePools[1]: Duplicate value: {\"name\":\"data\"}"),
+                        """, "spec.nodePools[1]: Duplicate value"),
                 refusal(
                         "pool name with capitals",
                         """
@@ -185,13 +197,10 @@ class CrdValidationTest {
                         - {name: Data, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
                         """,
                         "name of a pool must contain only lower-case letters, digits and -"),
-                refusal(
-                        "pool name of 31 characters",
-                        """
+                refusal("pool name of 31 characters", """
                         nodePools:
                         - {name: abcdefghijklmnopqrstuvwxyz01234, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
-                        """,
-                        "spec.nodePools[0].name: Too long: may not be more than 30 bytes"),
+                        """, "spec.nodePools[0].name: Too long"),
                 refusal(
                         "abcdefghijklmnopqrstuv",
                         "names too long together",
@@ -263,14 +272,19 @@ class CrdValidationTest {
                           resources: {limits: {memory: 2GB}}
                           storage: {size: 1Gi}
                         """, "resources: every request and limit must be a quantity"),
-                refusal("request above the limit", """
-                        nodePools:
-                        - name: all
-                          replicas: 1
-                          roles: [master, data]
-                          resources: {requests: {memory: 3Gi}, limits: {memory: 2Gi}}
-                          storage: {size: 1Gi}
-                        """, "resources: a request must not be above its limit"),
+                refusal(
+                        "requested memory that is no quantity",
+                        pool("storage: {size: 1Gi}, resources: {requests: {memory: 2GB}}"),
+                        "resources: every request and limit must be a quantity"),
+                refusal(
+                        "heap at a memory limit in bytes",
+                        pool("storage: {size: 1Gi}, heap: 2Gi, resources: {limits: {memory: 2147483648}}"),
+                        "heap (2Gi) must be below resources.limits.memory (2147483648)"),
+                refusal("a later major version", "version: 10.0.0", "version 10.0.0 is not supported: use 7.17.x"),
+                refusal(
+                        "a rule that cannot be ignored",
+                        "update: {ignoreRules: [LastMaster]}",
+                        "spec.update.ignoreRules[0]: Unsupported value"),
                 refusal(
                         "an option of the plugin tool",
                         "plugins: [--verbose]",
@@ -286,11 +300,11 @@ class CrdValidationTest {
                 refusal(
                         "a Secret twice",
                         "secureSettings: [{secretName: s3}, {secretName: s3}]",
-                        "spec.secureSettings[1]: Duplicate value: {\"secretName\":\"s3\"}"),
+                        "spec.secureSettings[1]: Duplicate value"),
                 refusal(
                         "a user's Secret twice",
                         "auth: {users: [{secretName: u}, {secretName: u}]}",
-                        "spec.auth.users[1]: Duplicate value: {\"secretName\":\"u\"}"),
+                        "spec.auth.users[1]: Duplicate value"),
                 refusal(
                         "a zone key that is no label key",
                         "placement: {zoneKey: 'my zone'}",
@@ -369,7 +383,7 @@ class CrdValidationTest {
                 new Change("minor upgrade, numbers compared as numbers", "8.9.2", "version: 8.9.2", "version: 8.10.0"),
                 new Change("7.17 to 8", "7.17.29", "version: 7.17.29", "version: 8.19.21"),
                 new Change("8.18 to 9.0", "8.18.8", "version: 8.18.8", "version: 9.0.8"),
-                new Change("8.19 to 9.2", "8.19.21", "version: 8.19.21", "version: 9.2.0"),
+                new Change("8.19 to 9.2", "8.19.4", "version: 8.19.4", "version: 9.2.0"),
                 new Change("back to the version that runs", "8.19.4", "version: 8.19.21", "version: 8.19.4"),
                 new Change("growing storage", null, "", pool("storage: {size: 2Gi}")),
                 new Change("the same size in another notation", null, "", pool("storage: {size: 1024Mi}")),
@@ -410,15 +424,15 @@ class CrdValidationTest {
                 refusal(
                         new Change("7.17 to 9", "7.17.29", "version: 7.17.29", "version: 9.0.0"),
                         "spec.version cannot be upgraded from 7.17.29 to 9.0.0 directly: upgrade to 8.19 first,"
-                                + " then to 9.0.0"),
+                                + " then to the newest 9.x"),
                 refusal(
                         new Change("8.17 to 9", "8.17.0", "version: 8.17.0", "version: 9.0.0"),
                         "spec.version cannot be upgraded from 8.17.0 to 9.0.0 directly: upgrade to 8.19 first, then"
-                                + " to 9.0.0"),
+                                + " to the newest 9.x"),
                 refusal(
                         new Change("8.18 to 9.1", "8.18.8", "version: 8.18.8", "version: 9.1.0"),
                         "spec.version cannot be upgraded from 8.18.8 to 9.1.0 directly: upgrade to 8.19 first, then"
-                                + " to 9.1.0"),
+                                + " to the newest 9.x"),
                 refusal(
                         new Change(
                                 "jump while an upgrade is on its way", "7.17.29", "version: 8.19.21", "version: 9.2.0"),

@@ -136,12 +136,29 @@ class HelmChartTest {
                 .hasSizeGreaterThan(15)
                 .allMatch(rendered::contains);
 
-        Path objects = Files.writeString(folder.resolve("objects.yaml"), rendered);
+        String supported = template(
+                4,
+                "--values=" + file,
+                "--namespace=" + server.newNamespace(),
+                "--set=admissionPolicy.enabled=" + (server.minorVersion() >= 30));
+        Path objects = Files.writeString(folder.resolve("objects.yaml"), supported);
         Kubectl apply = server.kubectl(
                 "apply", "--server-side", "--dry-run=server", "--validate=strict", "-f", objects.toString());
         assertThat(apply.exitCode()).as(apply.output()).isZero();
         assertThat(template(4, "--set=image.digest=sha256:" + "0a".repeat(32)))
                 .contains("image: ghcr.io/shardwright/shardwright@sha256:0a0a");
+    }
+
+    /** Leaving the policy out would hide that nothing is enforced. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void theAdmissionPolicyIsRefusedWhereKubernetesLacksIt(int version) {
+        String enabled = "--set=admissionPolicy.enabled=true";
+        Kubectl refused = helm(version, "template", chart, enabled, "--kube-version=v1.29.4-eks-036c24b");
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output()).contains("admissionPolicy.enabled needs Kubernetes 1.30 or newer", "v1.29.4");
+        assertThat(template(version, enabled, "--kube-version=v1.30.0-eks-036c24b"))
+                .contains("kind: ValidatingAdmissionPolicyBinding");
     }
 
     /** Without a schema, Helm ignores a value that no template reads. */

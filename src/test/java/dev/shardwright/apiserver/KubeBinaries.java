@@ -14,6 +14,9 @@ final class KubeBinaries {
     /** System property that names the folder; without it, the newest one in the cache is taken. */
     static final String PROPERTY = "shardwright.kube.bin";
 
+    /** System property with one of the earlier versions in dev/versions, such as v1.29.4: tests use its API server. */
+    static final String VERSION_PROPERTY = "kubernetes.server";
+
     static final List<String> PROGRAMS = List.of("etcd", "kube-apiserver", "kubectl");
 
     private KubeBinaries() {}
@@ -24,6 +27,23 @@ final class KubeBinaries {
         return (named.isEmpty() ? newestIn(place) : Optional.of(place).filter(KubeBinaries::isComplete))
                 .orElseThrow(() -> new IllegalStateException("no etcd, kube-apiserver and kubectl in " + place
                         + ": run make kube, or name their folder by -D" + PROPERTY + "=..."));
+    }
+
+    /** The version of the API server that this run must use; empty for the current one. */
+    static Optional<String> requestedVersion() {
+        return Optional.ofNullable(System.getProperty(VERSION_PROPERTY));
+    }
+
+    /** One of {@link #PROGRAMS}, with the API server in the requested version. */
+    static Path program(String name) {
+        Path program = folder().resolve(requestedVersion()
+                .filter(version -> name.equals("kube-apiserver"))
+                .map(version -> name + "-" + version)
+                .orElse(name));
+        if (!Files.isExecutable(program)) {
+            throw new IllegalStateException(program + " is missing: run dev/cluster build " + program.getFileName());
+        }
+        return program;
     }
 
     /** Returns the newest program whose name has this prefix, for example helm-v3. */

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how the scripts in {@code dev/} get the programs. A local server replaces the download sites, and scripts
@@ -81,6 +83,26 @@ class KubeBinariesTest {
                 """);
         assertThat(build()).isZero();
         assertThat(programOutputs()).containsExactly("built", "packaged", "packaged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEarlierApiServerReplacesNoOtherProgram(boolean fromCondaForge) throws Exception {
+        unavailable = fromCondaForge;
+        scripts.program("micromamba", """
+                case $* in *kubernetes-server=1.29.4) ;; *) exit 1 ;; esac
+                while [ "$1" != --prefix ]; do shift; done
+                mkdir -p "$2/bin"
+                touch "$2/bin/kube-apiserver" "$2/bin/kube-scheduler"
+                """);
+        assertThat(scripts.run("dev/cluster", "build", "kube-apiserver-v1.29.4").code())
+                .isZero();
+        try (Stream<Path> files = Files.walk(work.resolve("cache"))) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .filter(Files::isExecutable)
+                            .map(file -> file.getFileName().toString()))
+                    .containsExactly("kube-apiserver-v1.29.4");
+        }
     }
 
     /** The checksum of this etcd differs from the checksum in the repository. */

@@ -44,6 +44,8 @@ import java.util.stream.Stream;
 public enum SpecRule {
     /** A cluster needs master nodes and data nodes. */
     NodePoolsIncomplete(SpecRule::nodePoolsIncomplete),
+    /** A new cluster needs nodes for data streams, because Elasticsearch creates some by itself. */
+    HotTierMissing(SpecRule::hotTierMissing),
     /** The operator must support the version, and Elasticsearch must support the upgrade to it. */
     UnsupportedVersion(SpecRule::unsupportedVersion),
     /** Nodes of a running pool must keep the role master, the ability to be elected, and the last data role. */
@@ -109,13 +111,48 @@ public enum SpecRule {
         return problems;
     }
 
+    private static List<Problem> hotTierMissing(ElasticCluster cluster, Observation seen) {
+        List<NodeRole> roles = cluster.getSpec().nodePools().stream()
+                .flatMap(p -> p.roles().stream())
+                .toList();
+        boolean contentOnly = roles.contains(NodeRole.DATA_CONTENT)
+                && !roles.contains(NodeRole.DATA_HOT)
+                && !roles.contains(NodeRole.DATA);
+        return contentOnly && isNew(cluster, seen)
+                ? List.of(invalid("spec.nodePools: no pool has the role data_hot or data. Elasticsearch creates data"
+                        + " streams by itself, and their shards need such a node, or the cluster turns red. Add"
+                        + " data_hot to the pool with data_content"))
+                : List.of();
+    }
+
+    /** A resource that comes back from a backup or from Git has no status, but its volumes are there. */
+    private static boolean isNew(ElasticCluster cluster, Observation seen) {
+        return !hasFormed(cluster)
+                && seen.statefulSets().isEmpty()
+                && seen.pods().isEmpty()
+                && seen.claims().isEmpty();
+    }
+
+    private static boolean hasFormed(ElasticCluster cluster) {
+        return cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
+    }
+
     private static List<Problem> unsupportedVersion(ElasticCluster cluster, Observation seen) {
         Optional<ElasticVersion> wanted = ElasticVersion.parse(cluster.getSpec().version());
         if (wanted.isEmpty()) {
             return List.of(invalid("spec.version: " + cluster.getSpec().version() + " is not a valid version"));
         }
+        if (!wanted.get().toString().matches(ElasticClusterSpec.SUPPORTED_VERSIONS)) {
+            return List.of(invalid("spec.version: " + wanted.get()
+                    + " is not supported by this operator: use 7.17.x, 8.x.y or 9.x.y"));
+        }
+        // Nodes cannot go back, so the order of releases never stops an upgrade that has begun.
+        boolean begun = Stream.concat(
+                        running(cluster, seen), seen.versions().stream().flatMap(v -> ElasticVersion.parse(v).stream()))
+                .anyMatch(v -> VersionPath.continues(v, wanted.get()));
         return running(cluster, seen)
-                .flatMap(v -> VersionPath.refusal(v, wanted.get()).stream())
+                .map(v -> begun ? VersionPath.incompatibility(v, wanted.get()) : VersionPath.refusal(v, wanted.get()))
+                .flatMap(Optional::stream)
                 .findFirst()
                 .map(message -> List.of(invalid("spec.version: " + message)))
                 .orElse(List.of());
@@ -267,8 +304,7 @@ public enum SpecRule {
      */
     private static boolean wasAccepted(
             NodePool pool, ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
-        boolean formed = cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
-        return formed && isFrozen(pool, cluster, seen, revisions);
+        return hasFormed(cluster) && isFrozen(pool, cluster, seen, revisions);
     }
 
     private static List<Problem> invalidPodTemplate(

@@ -96,6 +96,13 @@ class SpecRuleTest {
                 Arguments.of(
                         Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "latest")), "latest is not a valid version"),
                 Arguments.of(
+                        Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "10.0.0")),
+                        "spec.version: 10.0.0 is not supported by this operator: use 7.17.x, 8.x.y or 9.x.y"),
+                Arguments.of(Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "7.16.3")), "7.16.3 is not supported"),
+                Arguments.of(
+                        Fixtures.clusterOfPool("resources: {requests: {memory: 3Gi}, limits: {memory: 2147483648}}"),
+                        "spec.nodePools[all].resources.requests.memory: 3Gi is more than the limit 2147483648"),
+                Arguments.of(
                         Fixtures.clusterWith("config: {cluster: {initial_master_nodes: [x]}}"),
                         "spec.config: cluster.initial_master_nodes is set by the operator"),
                 Arguments.of(
@@ -121,7 +128,12 @@ class SpecRuleTest {
     }
 
     @ParameterizedTest(name = "running {0}, wanted {1}")
-    @CsvSource({"8.19.21, 8.19.4, cannot go back", "7.17.29, 9.2.0, upgrade to 8.19 first"})
+    @CsvSource({
+        "8.19.21, 8.19.4, cannot go back",
+        "7.17.29, 9.2.0, upgrade to 8.19 first",
+        "8.19.21, 9.0.8, 9.0 is older than 8.19",
+        "7.17.29, 8.5.0, 8.5.0 was released before 7.17.29"
+    })
     void refusesUnsupportedVersionChanges(String running, String wanted, String message) {
         ElasticCluster cluster = Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", wanted));
         Fixtures.withStatus(
@@ -132,6 +144,69 @@ class SpecRuleTest {
         assertThat(check(cluster)).singleElement().satisfies(p -> assertThat(p.message())
                 .startsWith("spec.version: the cluster runs " + running)
                 .contains(message));
+    }
+
+    /** Nodes cannot go back, so an upgrade that an earlier operator has begun must end, also with a later patch. */
+    @ParameterizedTest(name = "{0} to {1}, then {2}: {3}")
+    @CsvSource({
+        "8.19.21, 9.0.8, 9.0.8,  true",
+        "7.17.29, 8.5.0, 8.5.0,  true",
+        "7.17.29, 8.5.0, 8.5.3,  true",
+        "7.17.29, 8.5.0, 8.19.21, true",
+        "7.17.29, 8.5.0, 8.6.0,  false",
+        "7.17.29, 9.0.0, 9.0.0,  false"
+    })
+    void begunUpgradeToAnEarlierReleaseContinues(String running, String begun, String wanted, boolean continues) {
+        ElasticCluster first = at(begun, running);
+        ElasticCluster cluster = at(wanted, running);
+        World world = new World(cluster)
+                .statefulSet(first, first.getSpec().nodePools().getLast(), 2, set -> {});
+        assertThat(check(cluster, world.observe())).hasSize(continues ? 0 : 1);
+    }
+
+    private static ElasticCluster at(String wanted, String running) {
+        return Fixtures.formedOf(Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", wanted)), running);
+    }
+
+    private static ElasticCluster withDataRoles(String first, String second) {
+        return Fixtures.cluster("""
+                version: 8.19.21
+                nodePools:
+                - {name: master, replicas: 1, roles: [master, %s], storage: {size: 1Gi}}
+                - {name: data, replicas: 1, roles: [%s], storage: {size: 1Gi}}
+                """.formatted(first, second));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data_content, ingest", "data_content, data_warm"})
+    void newClusterNeedsAHotTier(String first, String second) {
+        ElasticCluster cluster = withDataRoles(first, second);
+        Plan plan = Planner.plan(cluster, new World(cluster).observe(), Fixtures.NOW);
+        assertThat(plan.problems()).singleElement().satisfies(p -> {
+            assertThat(p.reason()).isEqualTo(ConditionReason.InvalidSpec);
+            assertThat(p.message()).startsWith("spec.nodePools: no pool has the role data_hot or data");
+        });
+        assertThat(plan.mayAct()).isFalse();
+        assertThat(check(Fixtures.forming(cluster)))
+                .as("the status of a refused cluster names its first master nodes")
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data_content, data_hot", "data_content, data", "data, data_warm"})
+    void anyPoolCanBeTheHotTier(String first, String second) {
+        assertThat(check(withDataRoles(first, second))).isEmpty();
+    }
+
+    @Test
+    void existingClusterWithoutAHotTierStaysValidAlsoWithoutItsStatus() {
+        ElasticCluster cluster = withDataRoles("data_content", "ingest");
+        assertThat(check(cluster, new World(cluster).statefulSets().observe())).isEmpty();
+        for (Optional<String> uuid : List.of(Optional.of(Fixtures.UUID), Optional.<String>empty())) {
+            assertThat(check(cluster, new World(cluster).claims(uuid).observe()))
+                    .isEmpty();
+        }
+        assertThat(check(Fixtures.formed(cluster))).isEmpty();
     }
 
     /** A correction restarts the nodes, so it is required only with the next change of the pool. */

@@ -1,0 +1,68 @@
+package dev.shardwright.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpec;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Specs that the CRD accepts, and about which only the operator decides. */
+@Controllers(ElasticCluster.class)
+class OperatorChecksApiServerTest extends OperatorTest {
+    private static final String SPEC = """
+            version: 8.19.21
+            nodePools:
+            - {name: all, replicas: 1, storage: {size: 1Gi}, %s}
+            """;
+
+    private static final String VALID = SPEC.formatted("roles: [master, data]");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "roles: [master, data_content] | no pool has the role data_hot or data",
+                "roles: [master, data], resources: {requests: {memory: 3Gi}, limits: {memory: 2147483648}}"
+                        + " | resources.requests.memory: 3Gi is more than the limit 2Gi"
+            })
+    void refusedSpecGetsNoPodsUntilItIsCorrected(String pool, String message) {
+        create("es", SPEC.formatted(pool));
+        patiently().untilAsserted(() -> assertThat(messages("Stalled")).anyMatch(m -> m.contains(message)));
+        settle();
+        assertThat(messages("Stalled")).anyMatch(m -> m.contains(message));
+        assertThat(children("es")).noneMatch(StatefulSet.class::isInstance);
+
+        client.resource(live("es")).unlock().edit(cluster -> {
+            cluster.setSpec(Serialization.unmarshal(VALID, ElasticClusterSpec.class));
+            return cluster;
+        });
+        patiently().untilAsserted(() -> assertThat(children("es")).anyMatch(StatefulSet.class::isInstance));
+    }
+
+    @Test
+    void earlierNamesOfRulesAreReportedAsTheCurrentOnes() {
+        String update = "update: {ignoreRules: [HealthAllows, ClusterNotHealthy, DrainCanEnd, OtherCopiesStarted,"
+                + " ReplacementsJoined]}";
+        RawResources.Answer answer = new RawResources(client, namespace).create("ElasticCluster", "es", VALID + update);
+        assertThat(answer.isAccepted()).as(answer.body()).isTrue();
+        patiently().untilAsserted(() -> assertThat(messages("Overridden"))
+                .anyMatch(m -> m.contains(
+                        "rules: ClusterNotHealthy, NoRoomForShards, OnlyCopyOfShard, ReplacementsNotJoined.")));
+    }
+
+    private List<String> messages(String type) {
+        ElasticCluster cluster = live("es");
+        return cluster.getStatus() == null
+                ? List.of()
+                : cluster.getStatus().conditions().stream()
+                        .filter(condition -> condition.getType().equals(type))
+                        .map(Condition::getMessage)
+                        .toList();
+    }
+}
