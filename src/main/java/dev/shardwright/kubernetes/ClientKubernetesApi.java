@@ -10,6 +10,7 @@ import java.util.Optional;
 /** The Kubernetes API, through the client. */
 public final class ClientKubernetesApi implements KubernetesApi {
     private final KubernetesClient client;
+    private final PodSpecValidation pods;
 
     /**
      * Uses this client, but repeats a failed request only once. By default, the client repeats it ten times, which takes more
@@ -21,15 +22,18 @@ public final class ClientKubernetesApi implements KubernetesApi {
                                 .withRequestRetryBackoffLimit(1)
                                 .build())
                 .adapt(KubernetesClient.class);
+        this.pods = new PodSpecValidation(this.client);
     }
 
     @Override
     public <T extends HasMetadata> T apply(T object) {
+        pods.check(object);
         return TrimmedItemStore.trimmed(client.resource(object).patch(ServerSideApply.FORCED));
     }
 
     @Override
     public <T extends HasMetadata> T create(T object) {
+        pods.check(object);
         return TrimmedItemStore.trimmed(client.resource(object).create());
     }
 
@@ -45,6 +49,7 @@ public final class ClientKubernetesApi implements KubernetesApi {
     @Override
     public void dryRun(HasMetadata object) {
         client.resource(object).dryRun().patch(ServerSideApply.FORCED);
+        pods.check(object);
     }
 
     @Override

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -27,6 +30,8 @@ class OperatorChecksApiServerTest extends OperatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "roles: [master, data], resources: {limits: {gpu: 1}} | resources.limits[gpu]",
+                "roles: [master, data], podTemplate: {spec: {dnsPolicy: Mine}} | spec.template.spec.dnsPolicy",
                 "roles: [master, data_content] | no pool has the role data_hot or data",
                 "roles: [master, data], resources: {requests: {memory: 3Gi}, limits: {memory: 2147483648}}"
                         + " | resources.requests.memory: 3Gi is more than the limit 2Gi"
@@ -42,6 +47,29 @@ class OperatorChecksApiServerTest extends OperatorTest {
             cluster.setSpec(Serialization.unmarshal(VALID, ElasticClusterSpec.class));
             return cluster;
         });
+        patiently().untilAsserted(() -> assertThat(children("es")).anyMatch(StatefulSet.class::isInstance));
+    }
+
+    /** Before Kubernetes 1.34, the operator validates pods with the dry run of a Deployment. */
+    @Test
+    void aQuotaThatForbidsDeploymentsDoesNotStopACluster() {
+        ResourceQuota quota = client.resource(new ResourceQuotaBuilder()
+                        .withNewMetadata()
+                        .withName("no-deployments")
+                        .withNamespace(namespace)
+                        .endMetadata()
+                        .withNewSpec()
+                        .addToHard("count/deployments.apps", new Quantity("0"))
+                        .endSpec()
+                        .build())
+                .create();
+        client.resource(quota).editStatus(live -> live.edit()
+                .withNewStatus()
+                .withHard(live.getSpec().getHard())
+                .withUsed(live.getSpec().getHard())
+                .endStatus()
+                .build());
+        create("es", VALID);
         patiently().untilAsserted(() -> assertThat(children("es")).anyMatch(StatefulSet.class::isInstance));
     }
 

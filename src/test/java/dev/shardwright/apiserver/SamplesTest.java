@@ -51,15 +51,19 @@ class SamplesTest {
     @CsvSource({"-f, samples/argocd/search, 3", "-k, samples/dev-stack, 9"})
     void argoCdFindsNoDifferenceInFolders(String option, String folder, int objects) {
         ApiServer server = ApiServer.shared();
-        String[] command = {
-            "apply", "--warnings-as-errors", "--validate=strict", option, folder, "-n", server.newNamespace()
-        };
+        String namespace = server.newNamespace();
+        String[] command = {"apply", "--warnings-as-errors", "--validate=strict", option, folder, "-n", namespace};
         assertThat(server.kubectl(command).output().lines())
                 .hasSize(objects)
                 .allMatch(line -> line.endsWith(" created"));
+        Kubectl diff = server.kubectl("diff", option, folder, "-n", namespace);
+        assertThat(diff.exitCode()).as(diff.output()).isZero();
+        // Before 1.34, the server adds creationTimestamp: null to claim templates, and kubectl sends a patch without
+        // effect.
+        boolean emptyPatch = server.minorVersion() < 34;
         assertThat(server.kubectl(command).output().lines())
                 .hasSize(objects)
-                .allMatch(line -> line.endsWith(" unchanged"));
+                .allMatch(line -> line.endsWith(" unchanged") || (emptyPatch && line.startsWith("statefulset.apps/")));
     }
 
     static Stream<Path> samples() throws IOException {
