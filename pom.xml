@@ -32,6 +32,7 @@
     <test.excluded>none</test.excluded>
     <!-- Which JUnit tags the e2e run takes; make e2e-full leaves it empty. -->
     <e2e.excludedGroups></e2e.excludedGroups>
+    <e2e.parallelism>4</e2e.parallelism>
   </properties>
 
   <dependencyManagement>
@@ -380,8 +381,8 @@
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.mode.classes.default = concurrent
                   junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 4
-                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = ${e2e.parallelism}
+                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${e2e.parallelism}
                   junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 </configurationParameters>
               </properties>

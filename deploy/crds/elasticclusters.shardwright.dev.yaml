@@ -680,14 +680,14 @@ spec:
                       default: 1
                       description: How many additional nodes may exist while pools
                         are replaced. Default 1.
-                      maximum: 10000
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     maxUnavailable:
                       default: 1
                       description: How many nodes may be unavailable at the same time
                         for planned changes. Default 1.
-                      maximum: 10000
+                      maximum: 2147483647
                       minimum: 1
                       type: integer
                     restartTrigger:

@@ -212,14 +212,14 @@ spec:
                     maxCount:
                       description: "How many successful snapshots are kept at most.\
                         \ The oldest are deleted first. Default: no limit."
-                      maximum: 10000
+                      maximum: 2147483647
                       minimum: 1
                       type: integer
                     minCount:
                       description: "How many successful snapshots are always kept,\
                         \ whatever their age. Default 1. With 0, the newest one is\
                         \ kept too."
-                      maximum: 10000
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                   type: object

@@ -15,9 +15,7 @@ public abstract class RoutesPlugin extends Plugin implements ActionPlugin {
 
     @Override
     public List<RestHandler> getRestHandlers(
-            RestHandlersServices services,
-            Supplier<DiscoveryNodes> nodes,
-            Predicate<NodeFeature> features) {
+            RestHandlersServices services, Supplier<DiscoveryNodes> nodes, Predicate<NodeFeature> features) {
         return routes();
     }
 }

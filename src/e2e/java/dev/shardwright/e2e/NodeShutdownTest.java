@@ -49,8 +49,8 @@ class NodeShutdownTest {
         Waiting.until("an unready pod", SOON, cluster::progress, () -> !Readiness.isPodReady(pod(cluster)));
 
         replace(cluster);
-        Waiting.until("the new node", SOON, cluster::progress, () -> records.reasons()
-                .contains(REASON));
+        Waiting.until(
+                "the new node", SOON, cluster::progress, () -> records.reasons().contains(REASON));
         replace(cluster);
 
         Condition stalled = cluster.await("Stalled", "True", Changes.EVERY_NODE);
@@ -61,7 +61,8 @@ class NodeShutdownTest {
     }
 
     @Test
-    @DisplayName("Node shutdown: a record that an earlier operator has left is removed, also while the cluster is paused")
+    @DisplayName(
+            "Node shutdown: a record that an earlier operator has left is removed, also while the cluster is paused")
     void recordOfAnEarlierOperator(TestNamespaces namespaces) {
         ClusterManifest manifest = ClusterManifest.load("single");
         Cluster cluster = namespaces.open("shutdown-left").apply(manifest).awaitGreen();
@@ -70,8 +71,8 @@ class NodeShutdownTest {
 
         records.registerRestart("shardwright: rolling restart");
 
-        Waiting.until("no record", SOON, cluster::progress, () -> records.reasons()
-                .isEmpty());
+        Waiting.until(
+                "no record", SOON, cluster::progress, () -> records.reasons().isEmpty());
         cluster.awaitGreen();
     }
 

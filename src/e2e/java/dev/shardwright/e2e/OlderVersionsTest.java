@@ -69,7 +69,9 @@ class OlderVersionsTest {
         api.send("PUT", "/_index_template/orders", "{\"index_patterns\": [\"orders-*\"]}");
         Resources resources = new Resources(namespace);
         resources.apply(
-                "SnapshotRepository", "backups", "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
         resources.apply("Snapshot", "all", "repositoryRef: {name: backups}");
         resources.await(Snapshot.class, "all", "Succeeded", "True", "Completed", SOON);
         api.send("DELETE", "/orders", null);

@@ -51,7 +51,9 @@ class OnlyDataStreamsTest {
     @DisplayName("Only data streams: a deleted stream is restored and verified")
     void restore() {
         resources.apply(
-                "SnapshotRepository", "backups", "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
         resources.apply("Snapshot", "events", "repositoryRef: {name: backups}\nindices: [" + STREAM + "]");
         resources.await(Snapshot.class, "events", "Succeeded", "True", "Completed", SOON);
         Elastic api = cluster.elastic();

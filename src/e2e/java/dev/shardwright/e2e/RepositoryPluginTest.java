@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Repository plugins")
 class RepositoryPluginTest {
     @Test
-    @DisplayName("Repository plugins: on 7.17 without repository-s3, the repository names the plugin and the node starts")
+    @DisplayName(
+            "Repository plugins: on 7.17 without repository-s3, the repository names the plugin and the node starts")
     void missingPlugin(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         ClusterManifest manifest = ClusterManifest.load("single").withVersion(AVAILABLE.major(7));

@@ -12,6 +12,8 @@ public enum ConditionType {
     Stalled,
     /** Certificates and secure settings can be kept up to date. The condition exists only while they cannot. */
     CredentialsValid,
+    /** The earlier name of CredentialsValid. Both conditions exist together, with the same reason and message. */
+    CredentialsSound,
     /** The disks will soon be too small. The condition exists only while this is so. */
     CapacityAtRisk,
     /** Rules are ignored. The condition exists only while they are. */

@@ -11,13 +11,13 @@ import java.util.List;
 /** How many nodes may change at the same time. */
 public record Update(
         @Min(1)
-        @Max(10_000)
+        @Max(Integer.MAX_VALUE)
         @Default("1")
         @JsonPropertyDescription("How many nodes may be unavailable at the same time for planned changes. Default 1.")
         Integer maxUnavailable,
 
         @Min(0)
-        @Max(10_000)
+        @Max(Integer.MAX_VALUE)
         @Default("1")
         @JsonPropertyDescription("How many additional nodes may exist while pools are replaced. Default 1.")
         Integer maxSurge,

@@ -32,6 +32,11 @@ public record IndexList(List<IndexDetails> readable, List<Unreadable> unreadable
         }
     }
 
+    /** Lists the readable indices of a cluster, and fails only if a needed one is unreadable. */
+    public static Reply<Outcome<List<IndexDetails>>> of(IndexApi api, Predicate<String> isNeeded) {
+        return Outcome.then(api.listIndices(), list -> list.requiring(isNeeded));
+    }
+
     /** The readable indices, or a failure that names an unreadable index that is needed. */
     public Reply<Outcome<List<IndexDetails>>> requiring(Predicate<String> isNeeded) {
         Optional<Unreadable> needed =

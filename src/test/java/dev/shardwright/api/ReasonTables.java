@@ -27,7 +27,9 @@ final class ReasonTables {
     static String page() {
         String text = read();
         for (ConditionType type : ConditionType.values()) {
-            text = replace(text, type.name(), table(type));
+            if (type != ConditionType.CredentialsSound) {
+                text = replace(text, type.name(), table(type));
+            }
         }
         for (SnapshotReason.Of condition : SnapshotReason.Of.values()) {
             text = replace(text, "snapshots: " + condition, table(condition));

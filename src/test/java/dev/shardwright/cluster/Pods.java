@@ -111,6 +111,20 @@ public final class Pods {
         return this;
     }
 
+    /** Its readiness probe is the readiness port. */
+    public Pods probedByPort() {
+        pod.editSpec()
+                .editFirstContainer()
+                .withNewReadinessProbe()
+                .withNewTcpSocket()
+                .withNewPort(Names.READINESS_PORT)
+                .endTcpSocket()
+                .endReadinessProbe()
+                .endContainer()
+                .endSpec();
+        return this;
+    }
+
     /** Elasticsearch runs. */
     public Pods running() {
         return runningSince("2026-05-01T11:00:10Z");

@@ -25,7 +25,8 @@ public final class ChangeMonitor implements AutoCloseable {
      * acknowledged.
      */
     public static ChangeMonitor of(Cluster cluster, WrittenIndex... indices) {
-        ChangeMonitor monitor = new ChangeMonitor(ClusterInUse.fill(cluster), Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
+        ChangeMonitor monitor = new ChangeMonitor(
+                ClusterInUse.fill(cluster), Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
         try {
             monitor.awaitDocuments(FIRST_DOCUMENTS);
             return monitor;

@@ -122,10 +122,7 @@ public final class ClusterInUse {
 
     /** The steps of ILM, which leave a setting with the value null in the new index. */
     private void shrinkIntoStream() {
-        String node = api.get("/" + STREAM + "/_search_shards")
-                .at("/shards/0")
-                .findValues("node")
-                .stream()
+        String node = api.get("/" + STREAM + "/_search_shards").at("/shards/0").findValues("node").stream()
                 .filter(JsonNode::isTextual)
                 .findFirst()
                 .orElseThrow()

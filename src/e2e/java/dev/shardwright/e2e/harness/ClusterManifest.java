@@ -29,7 +29,8 @@ public final class ClusterManifest {
 
     /** Loads a file from src/e2e/resources/clusters. */
     public static ClusterManifest load(String name) {
-        return parse(Template.fill("clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)));
+        return parse(Template.fill(
+                "clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)));
     }
 
     /** Reads a file that contains one ElasticCluster, and gives it the newest available version. */

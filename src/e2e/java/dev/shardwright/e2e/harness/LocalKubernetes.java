@@ -82,8 +82,10 @@ public final class LocalKubernetes {
                 "needs an image that dev/images builds only on Debian and Ubuntu, as root");
         List<String> command = new ArrayList<>(List.of("dev/images/build"));
         command.addAll(List.of(image));
-        Optional<String> archive =
-                Command.run(command).lines().filter(line -> line.startsWith("/")).reduce((first, last) -> last);
+        Optional<String> archive = Command.run(command)
+                .lines()
+                .filter(line -> line.startsWith("/"))
+                .reduce((first, last) -> last);
         Assumptions.assumeTrue(archive.isPresent(), () -> "cannot download " + image[0] + " " + image[1]);
         cluster("load", archive.orElseThrow());
     }

@@ -22,7 +22,8 @@ public record ShutdownRecords(Elastic api, String node) {
     }
 
     private String path() {
-        String id = api.get(node, "/_nodes/_local/os").path("nodes").fieldNames().next();
+        String id =
+                api.get(node, "/_nodes/_local/os").path("nodes").fieldNames().next();
         return "/_nodes/" + id + "/shutdown";
     }
 }

@@ -25,13 +25,13 @@ public record Retention(
         String maxAge,
 
         @Min(0)
-        @Max(10_000)
+        @Max(Integer.MAX_VALUE)
         @JsonPropertyDescription("How many successful snapshots are always kept, whatever their age. Default 1."
                 + " With 0, the newest one is kept too.")
         Integer minCount,
 
         @Min(1)
-        @Max(10_000)
+        @Max(Integer.MAX_VALUE)
         @JsonPropertyDescription(
                 "How many successful snapshots are kept at most. The oldest are deleted first. Default: no limit.")
         Integer maxCount) {

@@ -42,10 +42,10 @@ final class CacheTrimmer {
 
     /**
      * There are more pods than other objects, and the spec is the largest part of a pod. Only what the operator reads
-     * is kept: the Kubernetes node, and the names, images and memory limits of containers. The files in its annotations are also in
-     * its StatefulSet. The operator never writes a pod back.
+     * is kept: the Kubernetes node, and the names, images, readiness probes and memory limits of containers. The files in its
+     * annotations are also in its StatefulSet. The operator never writes a pod back.
      */
-    private static void trimPod(Pod pod) {
+    private void trimPod(Pod pod) {
         if (pod.getMetadata().getAnnotations() != null) {
             pod.getMetadata().getAnnotations().keySet().removeIf(name -> name.startsWith(Labels.FILE));
         }
@@ -56,6 +56,10 @@ final class CacheTrimmer {
                         .map(CacheTrimmer::trimPod)
                         .toList())
                 .build());
+        pod.getSpec()
+                .setContainers(pod.getSpec().getContainers().stream()
+                        .map(containers::of)
+                        .toList());
     }
 
     private static Container trimPod(Container whole) {
@@ -65,6 +69,7 @@ final class CacheTrimmer {
         return new ContainerBuilder()
                 .withName(whole.getName())
                 .withImage(whole.getImage())
+                .withReadinessProbe(whole.getReadinessProbe())
                 .withResources(memory.map(limit -> new ResourceRequirementsBuilder()
                                 .addToLimits("memory", limit)
                                 .build())

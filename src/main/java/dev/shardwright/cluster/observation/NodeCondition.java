@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -55,7 +56,7 @@ public record NodeCondition(State state, String message) {
         Starting,
         /** Elasticsearch runs, but has not joined the cluster or is not ready. */
         Joining,
-        /** Elasticsearch is ready, but the pod is not, so Services leave it out: another container is not ready. */
+        /** Elasticsearch is ready, but the pod is not, so Services leave it out: another container or the probe is at fault. */
         Unready,
         /** The node is in the cluster and ready. */
         Member,
@@ -207,6 +208,13 @@ public record NodeCondition(State state, String message) {
     private static NodeCondition running(Pod pod, Optional<String> failure) {
         if (isTrue("Ready", pod)) {
             return new NodeCondition(State.Member, "");
+        }
+        if (ReadinessProbe.neverSucceeds(pod)) {
+            return new NodeCondition(
+                    State.Unready,
+                    "the pod cannot become ready, because this version opens its readiness port only inside the pod."
+                            + " Change spec.update.restartTrigger, so that it gets another probe. If a podTemplate sets"
+                            + " this probe, remove it");
         }
         // If all containers are ready, the Kubernetes node may be lost, and their statuses may be old.
         boolean besideAnother = !isTrue("ContainersReady", pod)

@@ -40,14 +40,16 @@ public final class PoolSizes {
      */
     static List<PoolTarget> of(PlanContext s, Set<String> removable) {
         ElasticCluster cluster = s.cluster();
-        int room =
-                cluster.getSpec().totalReplicas() + cluster.getSpec().update().maxSurge() - total(s);
+        // maxSurge can be the largest int.
+        long room = (long) cluster.getSpec().totalReplicas()
+                + cluster.getSpec().update().maxSurge()
+                - total(s);
         List<PoolTarget> targets = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
             Optional<Integer> existing = existing(pool.name(), cluster, s.seen());
             boolean first = s.seen().statefulSets().isEmpty() || mayElect(pool, s);
             int more = Math.max(0, pool.replicas() - existing.orElse(0));
-            int allowed = first ? more : Math.min(more, Math.max(0, room));
+            int allowed = first ? more : Math.clamp(room, 0, more);
             boolean held = isHeld(pool, s);
             if (held && s.seen().statefulSet(pool.name()).isEmpty()) {
                 continue;

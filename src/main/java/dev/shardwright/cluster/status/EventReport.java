@@ -77,7 +77,7 @@ public final class EventReport {
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent();
             case Bootstrapped, CredentialsValid, CapacityAtRisk, Overridden -> true;
             case Upgradeable -> !condition.getStatus().equals("Unknown");
-            case Reconciling -> false;
+            case Reconciling, CredentialsSound -> false;
         };
     }
 
@@ -86,7 +86,7 @@ public final class EventReport {
         boolean bad =
                 switch (ConditionType.valueOf(condition.getType())) {
                     case Stalled, CapacityAtRisk, Overridden -> isTrue;
-                    case Ready, CredentialsValid, Reconciling, Upgradeable -> !isTrue;
+                    case Ready, CredentialsValid, CredentialsSound, Reconciling, Upgradeable -> !isTrue;
                     case Bootstrapped -> false;
                 };
         return bad ? EventWriter.Type.Warning : EventWriter.Type.Normal;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -11,6 +12,7 @@ import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
@@ -142,7 +144,8 @@ final class StalledCondition {
         return (node.state() == NodeCondition.State.Unready || node.state() == NodeCondition.State.Joining)
                 && report.seen()
                         .pod(node.node())
-                        .filter(NodeCondition::hasFailingContainer)
+                        .filter(pod -> NodeCondition.hasFailingContainer(pod)
+                                || (node.intent() == NodePlanStatus.Intent.Keep && ReadinessProbe.neverSucceeds(pod)))
                         .isPresent();
     }
 

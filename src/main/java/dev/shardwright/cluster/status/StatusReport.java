@@ -93,11 +93,11 @@ public final class StatusReport {
                 new ArrayList<>(List.of(ReadyCondition.of(report), bootstrapped(report), reconciling(report), stalled));
         List<Problem> warnings = report.credentials().warnings();
         if (!warnings.isEmpty()) {
-            conditions.add(ClusterConditions.of(
-                    report,
-                    ConditionType.CredentialsValid,
-                    warnings.getFirst().reason(),
-                    warnings.stream().map(Problem::message).collect(joining("; "))));
+            String message = warnings.stream().map(Problem::message).collect(joining("; "));
+            for (ConditionType type : List.of(ConditionType.CredentialsValid, ConditionType.CredentialsSound)) {
+                conditions.add(
+                        ClusterConditions.of(report, type, warnings.getFirst().reason(), message));
+            }
         }
         UpgradeRule.requested(report.cluster(), report.seen())
                 .map(result ->

@@ -7,6 +7,7 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.snapshot.ScheduledRun;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus.FollowedTimes;
@@ -16,9 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +45,16 @@ final class ResourceMetrics {
                     ElasticCluster.class,
                     ResourceMetrics::plan),
             new Metric<>(
+                    "shardwright_plan_nodes",
+                    "Number of nodes of an ElasticCluster, by what the operator does with them and the blocking rule.",
+                    ElasticCluster.class,
+                    ResourceMetrics::planCounts),
+            new Metric<>(
+                    "shardwright_snapshot_repository_ready",
+                    "1 if every node can use a SnapshotRepository, 0 if one cannot or if that is not known.",
+                    SnapshotRepository.class,
+                    ResourceMetrics::ready),
+            new Metric<>(
                     "shardwright_autoscaling_replicas",
                     "Number of nodes that autoscaling has chosen for a pool of an ElasticCluster.",
                     ElasticCluster.class,
@@ -61,7 +75,7 @@ final class ResourceMetrics {
                     SnapshotSchedule.class,
                     schedule -> status(schedule)
                             .map(SnapshotScheduleStatus::kept)
-                            .map(kept -> new Sample(names(schedule), kept))),
+                            .map(kept -> new Sample(namesOfResource(schedule), kept))),
             new Metric<>(
                     SCHEDULE + "last_success_timestamp_seconds",
                     "When the newest successful snapshot of a SnapshotSchedule ended, in seconds since 1970.",
@@ -146,12 +160,35 @@ final class ResourceMetrics {
                 "rule", Objects.requireNonNullElse(node.blockedBy(), "none"));
     }
 
+    private static Stream<Sample> planCounts(ElasticCluster cluster) {
+        Map<String, Long> counts = status(cluster)
+                .map(ElasticClusterStatus::plan)
+                .flatMap(List::stream)
+                .filter(node -> node.node() != null)
+                .map(node -> labels(
+                        "intent", String.valueOf(node.intent()),
+                        "rule", Objects.requireNonNullElse(node.blockedBy(), "none")))
+                .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+        return counts.entrySet().stream()
+                .map(count -> new Sample(
+                        namesOfResource(cluster) + "," + count.getKey(),
+                        count.getValue().doubleValue()));
+    }
+
+    private static Stream<Sample> ready(SnapshotRepository repository) {
+        boolean ready = status(repository)
+                .flatMap(status -> status.conditions().stream())
+                .anyMatch(condition -> "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
+        return Stream.of(new Sample(namesOfResource(repository), ready ? 1 : 0));
+    }
+
     private static Stream<Sample> sizes(ElasticCluster cluster) {
         return status(cluster)
                 .map(ElasticClusterStatus::autoscaling)
                 .flatMap(List::stream)
                 .map(pool -> new Sample(
-                        names(cluster) + "," + labels("pool", pool.pool(), "reason", pool.reason()), pool.replicas()));
+                        bothNames(cluster) + "," + labels("pool", pool.pool(), "reason", pool.reason()),
+                        pool.replicas()));
     }
 
     private static Stream<Sample> certificates(ElasticCluster cluster) {
@@ -160,7 +197,7 @@ final class ResourceMetrics {
                 .flatMap(List::stream)
                 .flatMap(certificate -> Timestamps.parse(certificate.notAfter()).stream()
                         .map(end -> new Sample(
-                                names(cluster) + "," + labels("certificate", certificate.name()),
+                                bothNames(cluster) + "," + labels("certificate", certificate.name()),
                                 end.getEpochSecond())));
     }
 
@@ -176,7 +213,7 @@ final class ResourceMetrics {
     private static Stream<Sample> latest(
             SnapshotSchedule schedule, Function<SnapshotScheduleStatus, Stream<ScheduledRun>> runs) {
         return status(schedule).flatMap(runs).flatMap(run -> at(run).stream()).max(Comparator.naturalOrder()).stream()
-                .map(time -> new Sample(names(schedule), time.getEpochSecond()));
+                .map(time -> new Sample(namesOfResource(schedule), time.getEpochSecond()));
     }
 
     private static Stream<Sample> overdue(SnapshotSchedule schedule) {
@@ -193,7 +230,7 @@ final class ResourceMetrics {
     }
 
     private static Sample sample(SnapshotSchedule schedule, String what, Instant time) {
-        return new Sample(names(schedule) + "," + labels("what", what), time.getEpochSecond());
+        return new Sample(namesOfResource(schedule) + "," + labels("what", what), time.getEpochSecond());
     }
 
     /** Empty before the first run, and while no further run is due. */
@@ -219,9 +256,14 @@ final class ResourceMetrics {
                 "cluster", cluster.getMetadata().getName());
     }
 
-    private static String names(SnapshotSchedule schedule) {
+    /** One release named the cluster in the label {@code name}, and the next one in {@code cluster}. */
+    private static String bothNames(ElasticCluster cluster) {
+        return names(cluster) + "," + labels("name", cluster.getMetadata().getName());
+    }
+
+    private static String namesOfResource(CustomResource<?, ?> resource) {
         return labels(
-                "namespace", schedule.getMetadata().getNamespace(),
-                "name", schedule.getMetadata().getName());
+                "namespace", resource.getMetadata().getNamespace(),
+                "name", resource.getMetadata().getName());
     }
 }

@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.util.HashSet;
@@ -74,6 +75,7 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
     private Set<String> names() {
         Set<String> names = new HashSet<>(targets.values());
         facts.indices().stream().map(IndexDetails::name).forEach(names::add);
+        facts.unreadable().stream().map(IndexList.Unreadable::name).forEach(names::add);
         facts.streams().stream().map(DataStreamInfo::name).forEach(names::add);
         return names;
     }

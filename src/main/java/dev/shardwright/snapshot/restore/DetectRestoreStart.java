@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.IndexShards;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.snapshot.clusters.TargetCluster;
@@ -33,7 +34,7 @@ record DetectRestoreStart(
     }
 
     RestoreStart detect(TargetCluster cluster) {
-        List<IndexDetails> there = cluster.require(api -> api.indices(List.of())).stream()
+        List<IndexDetails> there = cluster.require(api -> IndexList.of(api, targets::contains)).stream()
                 .filter(i -> targets.contains(i.name()))
                 .sorted(Comparator.comparing(IndexDetails::name))
                 .toList();

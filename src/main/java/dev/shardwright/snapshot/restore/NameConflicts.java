@@ -74,6 +74,10 @@ final class NameConflicts {
     }
 
     private void checkOthers(Map<String, String> targets, List<String> streams) {
+        facts.unreadable().stream()
+                .filter(index -> targets.containsValue(index.name()) || streams.contains(index.name()))
+                .forEach(index -> add("index " + index.name() + " already exists, and " + index.why()
+                        + ". Delete it, or restore under another name (spec.rename)"));
         List<String> aliases = facts.aliases().stream()
                 .map(AliasInfo::alias)
                 .filter(a -> targets.containsValue(a) || streams.contains(a))

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ServerIdentity;
@@ -25,7 +26,8 @@ import java.util.Set;
  * @param snapshot the snapshot in the repository; empty if it does not exist
  * @param bytes the size of the whole snapshot; empty if it is not known
  * @param server the cluster into which indices are restored
- * @param indices all indices of the cluster
+ * @param indices the indices of the cluster whose settings are known
+ * @param unreadable its other indices
  * @param streams all data streams of the cluster
  * @param aliases all aliases of the cluster
  * @param capacity the free disk space and the allowed shards; empty if the cluster does not report them
@@ -36,6 +38,7 @@ record RestoreFacts(
         Optional<Long> bytes,
         ServerIdentity server,
         List<IndexDetails> indices,
+        List<IndexList.Unreadable> unreadable,
         List<DataStreamInfo> streams,
         List<AliasInfo> aliases,
         Optional<ClusterCapacity> capacity,
@@ -46,11 +49,15 @@ record RestoreFacts(
 
     static RestoreFacts of(TargetCluster cluster, Place place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
+        Optional<Long> bytes = snapshot.flatMap(info -> cluster.ask(api -> Reply.answer(bytes(api, place))));
+        ServerIdentity server = cluster.ask(DataApi::identity);
+        IndexList indices = cluster.require(DataApi::listIndices);
         return new RestoreFacts(
                 snapshot,
-                snapshot.flatMap(info -> cluster.ask(api -> Reply.answer(bytes(api, place)))),
-                cluster.ask(DataApi::identity),
-                cluster.require(api -> api.indices(List.of())),
+                bytes,
+                server,
+                indices.readable(),
+                indices.unreadable(),
                 cluster.ask(DataApi::dataStreams),
                 cluster.ask(DataApi::aliases),
                 cluster.ask(api -> unlessHidden(api.capacity(), place)),

@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
@@ -14,7 +15,6 @@ import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -78,7 +78,7 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
 
     /** Closes the indices that will be overwritten, and no other indices with the same names. */
     private void close(Map<String, Identity> indices) {
-        for (IndexDetails index : cluster.require(api -> api.indices(List.of()))) {
+        for (IndexDetails index : cluster.require(api -> IndexList.of(api, indices::containsKey))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
                 requireAccepted(cluster.ask(api -> api.close(index.name())), "an index could not be closed: ", "");
@@ -98,7 +98,7 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
      * cannot start a second restore. It would restore into any closed index, so the indices are checked again before.
      */
     private Reply<Outcome<Done>> request(DataApi api) {
-        return Outcome.then(api.indices(List.of()), all -> {
+        return Outcome.then(IndexList.of(api, record.targets()::containsValue), all -> {
             all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
                 throw new WaitingException(
                         SnapshotReason.Refused,

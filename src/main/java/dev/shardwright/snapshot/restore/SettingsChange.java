@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ErrorResponse;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Changes the settings of indices and opens closed ones. Indices that were deleted, or replaced by another index with
@@ -50,7 +52,8 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
             return Optional.empty();
         }
         Optional<ErrorResponse> refused = Optional.empty();
-        for (IndexDetails index : cluster.require(api -> api.indices(List.of()))) {
+        Predicate<String> changes = name -> wanted.containsKey(name) || opening.containsKey(name);
+        for (IndexDetails index : cluster.require(api -> IndexList.of(api, changes))) {
             Optional<ErrorResponse> why = apply(cluster, index);
             refused = refused.or(() -> why);
         }

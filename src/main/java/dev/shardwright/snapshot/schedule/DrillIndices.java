@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.snapshot.clusters.TargetCluster;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -60,9 +62,10 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
     }
 
     Found find() {
-        List<String> named = cluster.require(api -> api.indices(List.of())).stream()
+        Predicate<String> hasPrefix = name -> bare(name).startsWith(prefix);
+        List<String> named = cluster.require(api -> IndexList.of(api, hasPrefix)).stream()
                 .map(IndexDetails::name)
-                .filter(name -> bare(name).startsWith(prefix))
+                .filter(hasPrefix)
                 .sorted()
                 .toList();
         if (named.isEmpty()) {

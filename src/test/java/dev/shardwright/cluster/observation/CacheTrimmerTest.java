@@ -35,6 +35,9 @@ class CacheTrimmerTest {
                 .addNewContainer()
                 .withName("elasticsearch")
                 .withImage("elasticsearch:8.19.21")
+                .withNewReadinessProbe()
+                .withPeriodSeconds(3)
+                .endReadinessProbe()
                 .addNewVolumeMount()
                 .withName("data")
                 .endVolumeMount()
@@ -58,6 +61,7 @@ class CacheTrimmerTest {
         Container container = pod.getSpec().getContainers().getFirst();
         assertThat(container.getName()).isEqualTo("elasticsearch");
         assertThat(container.getImage()).isEqualTo("elasticsearch:8.19.21");
+        assertThat(container.getReadinessProbe().getPeriodSeconds()).isEqualTo(3);
         assertThat(container.getVolumeMounts()).isEmpty();
     }
 

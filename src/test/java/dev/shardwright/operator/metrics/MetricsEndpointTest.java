@@ -39,10 +39,12 @@ class MetricsEndpointTest {
                                 + "state=\"Member\",rule=\"none\"} 1",
                         "shardwright_node_plan{namespace=\"prod\",cluster=\"search\",name=\"search-hot-1\","
                                 + "intent=\"Restart\",state=\"Member\",rule=\"ClusterNotHealthy\"} 1",
-                        "shardwright_autoscaling_replicas{namespace=\"prod\",cluster=\"search\",pool=\"hot\","
-                                + "reason=\"Steady\"} 2",
+                        "shardwright_autoscaling_replicas{namespace=\"prod\",cluster=\"search\",name=\"search\","
+                                + "pool=\"hot\",reason=\"Steady\"} 2",
                         "shardwright_certificate_expiration_timestamp_seconds{namespace=\"prod\",cluster=\"search\","
-                                + "certificate=\"http\"} 1809172800",
+                                + "name=\"search\",certificate=\"http\"} 1809172800",
+                        "shardwright_plan_nodes{namespace=\"prod\",name=\"search\",intent=\"Keep\",rule=\"none\"} 1",
+                        "shardwright_snapshot_repository_ready{namespace=\"prod\",name=\"without-status\"} 0",
                         "elasticsearch_clusterinfo_version_info{namespace=\"prod\",cluster=\"search\","
                                 + "cluster_uuid=\"pV0f5hJzQ1mXk3bA9tWcUg\",version=\"9.5.3\"} 1");
     }

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
@@ -96,10 +96,10 @@ class CheckedCluster extends FakeElasticsearch {
     }
 
     @Override
-    public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
+    public Reply<Outcome<IndexList>> listIndices() {
         listed.clear();
         indices.values().forEach(index -> listed.put(index.name, identity(index)));
-        return super.indices(expressions);
+        return super.listIndices();
     }
 
     @Override

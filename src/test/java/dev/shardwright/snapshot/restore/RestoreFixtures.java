@@ -108,6 +108,7 @@ final class RestoreFixtures {
                 indices,
                 List.of(),
                 List.of(),
+                List.of(),
                 Optional.of(clusterCapacity(1L << 30, 100, "all")),
                 Optional.of(features(Map.of())));
     }

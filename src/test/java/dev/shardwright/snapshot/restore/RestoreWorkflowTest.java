@@ -12,7 +12,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.NewRestore;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
@@ -141,6 +141,27 @@ class RestoreWorkflowTest {
         RestoreWorld world = world(line);
         assertEnded(world, "False", "InvalidSpec", "spec.");
         assertThat(world.cluster.changes).isEmpty();
+    }
+
+    @Test
+    void anUnreadableIndexOfAnotherNameDoesNotStopTheRestore() {
+        RestoreWorld world = worldWithUnreadable("odd");
+        assertEnded(world, "True", "Verified", "");
+    }
+
+    @Test
+    void anUnreadableIndexIsNotOverwritten() {
+        RestoreWorld world = worldWithUnreadable("a", "conflict: Overwrite");
+        assertEnded(world, "False", "IndexConflict", "index a already exists, and its settings cannot be read");
+        assertThat(world.cluster.changes).isEmpty();
+    }
+
+    private static RestoreWorld worldWithUnreadable(String name, String... spec) {
+        RestoreWorld world = world(spec);
+        FakeIndex index = new FakeIndex(name, "foreign", 1, Map.of());
+        index.unreadable = Optional.of("index.uuid is missing");
+        world.cluster.indices.put(name, index);
+        return world;
     }
 
     @Test
@@ -341,13 +362,13 @@ class RestoreWorkflowTest {
             private int listings;
 
             @Override
-            public Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
+            public Reply<Outcome<IndexList>> listIndices() {
                 if (++listings == 2) {
                     FakeIndex foreign = new FakeIndex("a", "foreign", 1, Map.of());
                     foreign.open = false;
                     indices.put("a", foreign);
                 }
-                return super.indices(expressions);
+                return super.listIndices();
             }
         });
         world.at(Step.Preparing, RestoreFixtures.preparing(Map.of("a", new Identity("before", null))));

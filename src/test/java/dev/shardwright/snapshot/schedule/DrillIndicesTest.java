@@ -8,6 +8,7 @@ import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexApi.Deletion;
 import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ShardRecovery;
@@ -90,7 +91,7 @@ class DrillIndicesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"indices", "dataStreams", "recoveries", "snapshot"})
+    @ValueSource(strings = {"listIndices", "dataStreams", "recoveries", "snapshot"})
     void withoutACompleteAnswerNothingIsDeleted(String request) {
         index("drill-logs", "nightly-1-abc", "logs");
         silent = request;
@@ -199,7 +200,7 @@ class DrillIndicesTest {
 
     private Reply<?> answer(String request, Object[] arguments) {
         return switch (request) {
-            case "indices" -> accepted(List.copyOf(indices));
+            case "listIndices" -> accepted(new IndexList(List.copyOf(indices), List.of()));
             case "dataStreams" -> Reply.answer(List.copyOf(streams));
             case "recoveries" ->
                 accepted(recoveries.stream()

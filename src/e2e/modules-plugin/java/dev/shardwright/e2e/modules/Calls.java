@@ -29,7 +29,8 @@ final class Calls {
 
     static Object invoke(Object target, String namePattern, Object... offered) {
         Method method = method(target, namePattern, offered)
-                .orElseThrow(() -> new IllegalStateException("no known method " + namePattern + " of " + target.getClass()));
+                .orElseThrow(
+                        () -> new IllegalStateException("no known method " + namePattern + " of " + target.getClass()));
         try {
             return method.invoke(target, arguments(method, offered));
         } catch (ReflectiveOperationException e) {
@@ -44,7 +45,10 @@ final class Calls {
     }
 
     private static Optional<Method> method(Object target, String namePattern, Object[] offered) {
-        return shortest(Stream.of(target.getClass().getMethods()).filter(m -> m.getName().matches(namePattern)), offered);
+        return shortest(
+                Stream.of(target.getClass().getMethods())
+                        .filter(m -> m.getName().matches(namePattern)),
+                offered);
     }
 
     private static <E extends Executable> Optional<E> shortest(Stream<E> candidates, Object[] offered) {
@@ -55,13 +59,16 @@ final class Calls {
 
     private static Object[] arguments(Executable called, Object[] offered) {
         return Stream.of(called.getParameterTypes())
-                .map(type -> Stream.of(offered).filter(type::isInstance).findFirst().orElseGet(() -> project(type)))
+                .map(type ->
+                        Stream.of(offered).filter(type::isInstance).findFirst().orElseGet(() -> project(type)))
                 .toArray();
     }
 
     private static Object project(Class<?> type) {
         try {
-            return type.getSimpleName().equals("ProjectId") ? type.getField("DEFAULT").get(null) : null;
+            return type.getSimpleName().equals("ProjectId")
+                    ? type.getField("DEFAULT").get(null)
+                    : null;
         } catch (ReflectiveOperationException e) {
             throw failure(e);
         }

@@ -85,7 +85,8 @@ public final class DataStreams {
             for (DataStream stream : matching(request, state)) {
                 List<Object> indices = new ArrayList<>();
                 stream.getIndices()
-                        .forEach(i -> indices.add(new HashMap<>(Map.of("index_name", i.getName(), "index_uuid", i.getUUID()))));
+                        .forEach(i -> indices.add(
+                                new HashMap<>(Map.of("index_name", i.getName(), "index_uuid", i.getUUID()))));
                 Map<String, Object> json = new LinkedHashMap<>();
                 json.put("name", stream.getName());
                 json.put("indices", indices);

@@ -39,7 +39,14 @@ public abstract class MapAction extends MasterAction<MapRequest, MapResponse> {
     }
 
     MapAction(ActionType<MapResponse> type, Services node) {
-        super(type.name(), node.transport, node.cluster, node.filters, node.resolver, MapRequest::new, MapResponse::new);
+        super(
+                type.name(),
+                node.transport,
+                node.cluster,
+                node.filters,
+                node.resolver,
+                MapRequest::new,
+                MapResponse::new);
     }
 
     @SuppressWarnings("unchecked")

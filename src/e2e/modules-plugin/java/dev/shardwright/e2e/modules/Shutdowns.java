@@ -35,8 +35,10 @@ public final class Shutdowns {
     @SuppressWarnings("unchecked")
     private static Map<String, SingleNodeShutdownMetadata> records(ClusterState state) {
         NodesShutdownMetadata all = state.metadata().custom(NodesShutdownMetadata.TYPE);
-        return all == null ? new HashMap<>() : new HashMap<>((Map<String, SingleNodeShutdownMetadata>)
-                Calls.invoke(all, "getAll(NodeMetadataMap)?"));
+        return all == null
+                ? new HashMap<>()
+                : new HashMap<>(
+                        (Map<String, SingleNodeShutdownMetadata>) Calls.invoke(all, "getAll(NodeMetadataMap)?"));
     }
 
     private static ClusterState with(ClusterState state, Map<String, SingleNodeShutdownMetadata> records) {
@@ -62,7 +64,9 @@ public final class Shutdowns {
             update(
                     current -> {
                         Map<String, SingleNodeShutdownMetadata> records = records(current);
-                        return isSame(records.put(wanted.getNodeId(), wanted), wanted) ? current : with(current, records);
+                        return isSame(records.put(wanted.getNodeId(), wanted), wanted)
+                                ? current
+                                : with(current, records);
                     },
                     answer,
                     () -> allocation.reroute(actionName, Priority.URGENT, acknowledging(answer)));
@@ -146,7 +150,9 @@ public final class Shutdowns {
             RoutingNode shards = state.getRoutingNodes().node(record.getNodeId());
             int remaining = record.getType() == Type.RESTART || shards == null ? 0 : shards.size();
             boolean seen = record.getNodeSeen() || state.nodes().nodeExists(record.getNodeId());
-            String status = remaining > 0 ? "IN_PROGRESS" : seen || record.getType() == Type.RESTART ? "COMPLETE" : "NOT_STARTED";
+            String status = remaining > 0
+                    ? "IN_PROGRESS"
+                    : seen || record.getType() == Type.RESTART ? "COMPLETE" : "NOT_STARTED";
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("node_id", record.getNodeId());
             json.put("type", record.getType().name());
@@ -156,7 +162,9 @@ public final class Shutdowns {
             }
             json.put("shutdown_startedmillis", record.getStartedAtMillis());
             json.put("status", status);
-            json.put("shard_migration", new HashMap<>(Map.of("status", status, "shard_migrations_remaining", remaining)));
+            json.put(
+                    "shard_migration",
+                    new HashMap<>(Map.of("status", status, "shard_migrations_remaining", remaining)));
             json.put("persistent_tasks", new HashMap<>(Map.of("status", "COMPLETE")));
             json.put("plugins", new HashMap<>(Map.of("status", "COMPLETE")));
             return json;
