@@ -564,7 +564,8 @@ spec:
                     - name
                 paused:
                   description: "true: the operator changes nothing in this cluster,\
-                    \ but still updates the status. Default false."
+                    \ but still updates the status and removes its own shutdown registrations.\
+                    \ Default false."
                   type: boolean
                 placement:
                   description: How nodes are spread over hosts and zones.

@@ -93,7 +93,7 @@ class C09RealIndicesTest {
         awaitResult("u1-copy", "True", "Verified");
         resources.apply("Restore", "u1-alone", "snapshotRef: {name: u1}\nincludeAliases: false\n");
         awaitResult("u1-alone", "True", "Verified");
-        assertThat(api.get("/_alias/u1").fieldNames()).toIterable().containsExactly("u1-000002");
+        assertThat(api.get("/u1-*/_alias/u1").fieldNames()).toIterable().containsExactly("u1-000002");
     }
 
     @Test

@@ -142,7 +142,8 @@ final class ClusterJson {
                             .orElse("false")
                             .equals("false"),
                     settings.value("index.version.created").map(version -> settings.number("index.version.created")),
-                    settings.below("index.routing.allocation."));
+                    settings.below("index.routing.allocation."),
+                    settings.value("index.store.type").equals(Optional.of("snapshot")));
         }
     }
 

@@ -55,7 +55,11 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                             .collect(Collectors.joining(","));
 
     private static final String INDEX_SETTINGS = Stream.of(
-                    "number_of_replicas", "auto_expand_replicas", "version.created", "routing.allocation.*")
+                    "number_of_replicas",
+                    "auto_expand_replicas",
+                    "version.created",
+                    "routing.allocation.*",
+                    "store.type")
             .map(key -> "metadata.indices.*.settings." + ("index." + key).replace(".", "%5C."))
             .collect(Collectors.joining(","));
 

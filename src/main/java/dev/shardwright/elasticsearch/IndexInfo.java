@@ -11,14 +11,26 @@ import java.util.Optional;
  * @param createdVersion version that created it, as Elasticsearch numbers it (7170299); empty if not reported
  * @param allocation     its settings below index.routing.allocation., without that prefix: {@code require.box} and so
  *     on
+ * @param mounted        whether it is a searchable snapshot, whose data is in a repository (index.store.type)
  */
 public record IndexInfo(
         String name,
         int replicas,
         boolean autoExpands,
         Optional<Integer> createdVersion,
-        Map<String, String> allocation) {
+        Map<String, String> allocation,
+        boolean mounted) {
     public IndexInfo {
         allocation = Map.copyOf(allocation);
+    }
+
+    /** An index whose data is on the nodes. */
+    public IndexInfo(
+            String name,
+            int replicas,
+            boolean autoExpands,
+            Optional<Integer> createdVersion,
+            Map<String, String> allocation) {
+        this(name, replicas, autoExpands, createdVersion, allocation, false);
     }
 }

@@ -176,6 +176,12 @@ public final class Answer {
         return this;
     }
 
+    public Answer mounted(String name) {
+        IndexInfo index = indices.get(name);
+        indices.put(name, new IndexInfo(name, 0, false, index.createdVersion(), index.allocation(), true));
+        return this;
+    }
+
     public Answer autoExpands(String name) {
         IndexInfo index = indices.get(name);
         indices.put(name, new IndexInfo(name, index.replicas(), true, index.createdVersion(), index.allocation()));

@@ -72,6 +72,13 @@ class OddIndicesPollTest extends OneServerTest {
         assertThat(server.sent()).anyMatch(request -> request.contains("index%5C.routing%5C.allocation%5C.*"));
     }
 
+    @Test
+    void aMountedSnapshotIsRecognizedByItsStore() {
+        withSettings(USUAL + ",\"index.store.type\":\"snapshot\"");
+        assertThat(details().indices().get("odd").mounted()).isTrue();
+        assertThat(server.sent()).anyMatch(request -> request.contains("index%5C.store%5C.type"));
+    }
+
     /** The server stores the text that the user has sent. */
     @Test
     void aNumberMayHaveASign() {

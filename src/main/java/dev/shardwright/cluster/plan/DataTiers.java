@@ -33,6 +33,11 @@ final class DataTiers {
         return "true".equals(index.allocation().get("disk.watermark.ignore"));
     }
 
+    /** Whether an index is a fully or partially mounted snapshot, which any node of its tier can load again. */
+    static boolean isInRepository(IndexInfo index) {
+        return index.mounted() || isPartiallyMounted(index);
+    }
+
     /** Whether the roles of another node allow a copy of an index. Filters do not count: a user can change them. */
     static boolean hasOtherNodeFor(IndexInfo index, NodeView node, PlanContext s) {
         var roles = s.nodes().stream().map(NodeView::roles).toList();

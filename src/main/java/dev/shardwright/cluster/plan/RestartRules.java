@@ -167,7 +167,7 @@ final class RestartRules {
     /** Not if no other node could hold one, and not if another node can load the shard from a snapshot repository. */
     private static boolean needsAnotherCopy(ShardCopy copy, NodeView node, PlanContext s) {
         IndexInfo index = s.details().indices().get(copy.index());
-        return index == null || (!DataTiers.isPartiallyMounted(index) && DataTiers.hasOtherNodeFor(index, node, s));
+        return index == null || (!DataTiers.isInRepository(index) && DataTiers.hasOtherNodeFor(index, node, s));
     }
 
     private static String howToGetACopy(String name, PlanContext s) {

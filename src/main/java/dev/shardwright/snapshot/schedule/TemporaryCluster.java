@@ -11,7 +11,9 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.PodTemplateResources;
+import dev.shardwright.kubernetes.Quantities;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +96,21 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         return view.cluster().isEmpty()
                 ? Optional.of("the ElasticCluster of the repository does not exist: the temporary cluster needs its"
                         + " configuration")
-                : Optional.empty();
+                : requestAboveLimit(
+                        view.schedule().getSpec().drill().throwAwayCluster().resources());
+    }
+
+    /** The API server accepts such a cluster, but none of its pods could be created. */
+    private static Optional<String> requestAboveLimit(ResourceRequirements resources) {
+        return Optional.ofNullable(resources).stream()
+                .filter(r -> r.getRequests() != null && r.getLimits() != null)
+                .flatMap(r -> r.getRequests().entrySet().stream())
+                .filter(request -> Optional.ofNullable(resources.getLimits().get(request.getKey()))
+                        .filter(limit -> Quantities.isMore(String.valueOf(request.getValue()), limit.toString()))
+                        .isPresent())
+                .map(request -> "spec.drill.throwAwayCluster.resources.requests." + request.getKey() + ": "
+                        + request.getValue() + " is more than the limit. Lower it, or raise the limit")
+                .findFirst();
     }
 
     private static Optional<ElasticCluster> cluster(ScheduleView view) {

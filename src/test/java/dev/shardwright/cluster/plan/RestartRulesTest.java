@@ -156,6 +156,12 @@ class RestartRulesTest {
     }
 
     @Test
+    void onlyCopyOfAMountedSnapshotDoesNotBlock() {
+        Scene scene = scene().answers(a -> a.shards("logs/0: es-data-2").mounted("logs"));
+        assertThat(scene.replaced()).containsExactly("es-data-2");
+    }
+
+    @Test
     void onlyDataNodeIsRestarted() {
         Scene scene = Scene.running("all 1 master,data").changed().answers(a -> a.shards("logs/0: es-all-0"));
         assertThat(scene.replaced()).containsExactly("es-all-0");

@@ -382,6 +382,14 @@ class DrillRuleTest {
     }
 
     @Test
+    void throwAwayDrillNamesARequestAboveItsLimit() {
+        Scene scene = ready(THROW_AWAY.replace(
+                "storage:", "resources: {requests: {memory: 3Gi}, limits: {memory: 2Gi}}, storage:"));
+        assertThat(scene.settled(DUE).change()).isEmpty();
+        assertThat(scene.written().lastFailedDrill().message()).contains("requests.memory: 3Gi is more than the limit");
+    }
+
+    @Test
     void snapshotOfARunningDrillIsNotDeletedByRetention() {
         Scene scene = ready(SCRATCH);
         scene.spec(SCRATCH + "retention: {maxCount: 1}");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @EndToEnd
 @Tag("full")
 @DisplayName("Data tiers")
-class DataTiersTest {
+class OnlyNodeOfTierTest {
     @BeforeEach
     void ready(Operator operator) {
         operator.awaitReady();
