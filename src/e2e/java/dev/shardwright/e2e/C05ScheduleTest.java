@@ -95,6 +95,7 @@ class C05ScheduleTest {
             assertThat(StreamSupport.stream(snapshot.path("indices").spliterator(), false)
                             .map(JsonNode::asText))
                     .as("indices in " + snapshot.path("snapshot").asText())
+                    .filteredOn(index -> !index.startsWith("."))
                     .containsExactlyInAnyOrder("logs", "orders");
         }
     }

@@ -66,15 +66,14 @@ public final class Cluster {
 
     /** Waits until the operator has observed the latest spec and the condition has the wanted status. */
     public Condition await(String type, String wanted, Duration atMost) {
-        Waiting.until(
-                type + "=" + wanted + " of " + name,
-                atMost,
-                this::progress,
-                () -> observed()
-                        && condition(type)
-                                .filter(c -> wanted.equals(c.getStatus()))
-                                .isPresent());
-        return condition(type).orElseThrow();
+        AtomicReference<Condition> found = new AtomicReference<>();
+        Waiting.until(type + "=" + wanted + " of " + name, atMost, this::progress, () -> {
+            if (observed()) {
+                condition(type).filter(c -> wanted.equals(c.getStatus())).ifPresent(found::set);
+            }
+            return found.get() != null;
+        });
+        return found.get();
     }
 
     /** Waits until the operator has observed the latest spec, and the cluster is Ready and green. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** The custom resources in one namespace, such as Snapshots and Restores, as a user sees them. */
@@ -64,15 +65,20 @@ public final class Resources {
             String status,
             String reason,
             Duration atMost) {
+        // The condition can change again before a second request.
+        AtomicReference<Condition> found = new AtomicReference<>();
         Waiting.until(
                 kind.getSimpleName() + " " + name + " " + type + "=" + status + " " + reason,
                 atMost,
                 () -> state(kind, name, type),
-                () -> condition(kind, name, type)
-                        .filter(c ->
-                                c.getStatus().equals(status) && c.getReason().equals(reason))
-                        .isPresent());
-        return condition(kind, name, type).orElseThrow();
+                () -> {
+                    condition(kind, name, type)
+                            .filter(c -> c.getStatus().equals(status)
+                                    && c.getReason().equals(reason))
+                            .ifPresent(found::set);
+                    return found.get() != null;
+                });
+        return found.get();
     }
 
     /** Waits with a watch instead of polling, so that it returns without delay. Use it for measurements. */
