@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 /**
  * Compiles a plugin against any version of the server. The folder java has the sources for all versions. Each folder in variants
  * has the forms of one class, and the first form that compiles is taken. Arguments: the plugin's folder, the server's folder lib,
- * the release of Java, and the folder for the classes.
+ * the release of Java, the folder for the classes, and more options of the compiler.
  */
 final class CompilePlugin {
     /** Classes that the sources use, and their names in servers before they were moved. */
@@ -31,7 +31,7 @@ final class CompilePlugin {
     private final ClassLoader server;
     private final List<String> options;
 
-    private CompilePlugin(Path lib, String release, String classes) throws IOException {
+    private CompilePlugin(Path lib, String release, String classes, List<String> more) throws IOException {
         List<Path> jars = files(lib, ".jar");
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
@@ -40,12 +40,13 @@ final class CompilePlugin {
         server = new URLClassLoader(urls.toArray(URL[]::new), null);
         String path = jars.stream().map(Path::toString).collect(Collectors.joining(":"));
         // What is deprecated in one version is the only way in another.
-        options = List.of("--release", release, "-proc:none", "-Werror", "-cp", path, "-d", classes,
-                "-Xlint:all,-serial,-classfile,-path,-this-escape,-deprecation,-removal");
+        options = new ArrayList<>(List.of("--release", release, "-proc:none", "-Werror", "-cp", path, "-d", classes,
+                "-Xlint:all,-serial,-classfile,-path,-this-escape,-deprecation,-removal"));
+        options.addAll(more);
     }
 
     public static void main(String[] args) throws IOException {
-        CompilePlugin compiler = new CompilePlugin(Path.of(args[1]), args[2], args[3]);
+        CompilePlugin compiler = new CompilePlugin(Path.of(args[1]), args[2], args[3], List.of(args).subList(4, args.length));
         List<JavaFileObject> sources = new ArrayList<>();
         for (Path file : files(Path.of(args[0], "java"), ".java")) {
             sources.add(compiler.source(file, file.getFileName().toString()));

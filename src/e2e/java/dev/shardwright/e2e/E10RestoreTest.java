@@ -61,6 +61,11 @@ class E10RestoreTest {
         resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\n");
         resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
         resources.apply("Restore", "pruned", "snapshotRef: {name: good}\n" + RENAMED.formatted("copy"));
+        assertThat(resources
+                        .await(Restore.class, "pruned", "Succeeded", "Unknown", "Refused", SOON)
+                        .getMessage())
+                .contains("copy-" + ClusterInUse.LOCKED, "index.blocks.metadata");
+        api.send("PUT", "/copy-" + ClusterInUse.LOCKED + "/_settings", "{\"index.blocks.metadata\": null}");
         resources.await(Restore.class, "pruned", "Succeeded", "Unknown", "Restoring", SOON);
         Waiting.until("settings changed", SOON, () -> settings(api, "copy-logs"), () -> settings(api, "copy-logs")
                 .equals("0 -1"));

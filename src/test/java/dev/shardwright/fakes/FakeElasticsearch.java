@@ -453,7 +453,9 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> names) {
-        return all(names, index -> index.recoveries(clock.instant()).stream());
+        return Outcome.then(
+                unblocked(names, "index.blocks.metadata"),
+                done -> all(names, index -> index.recoveries(clock.instant()).stream()));
     }
 
     @Override

@@ -7,7 +7,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** When the versions of Elasticsearch were released. Elastic maintains several minor versions at the same time. */
+/**
+ * When the versions of Elasticsearch were released, according to the release data of endoflife.date. Elastic maintains
+ * several minor versions at the same time.
+ */
 final class ReleaseDates {
     /** Each line has a version, its date, and the dates of the patches that follow it. */
     private static final NavigableMap<ElasticVersion, LocalDate> DATES = parse("""

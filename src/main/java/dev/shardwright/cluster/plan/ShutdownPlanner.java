@@ -75,9 +75,8 @@ final class ShutdownPlanner {
             boolean about = plan.get().intent() == Restart && plan.get().passed(NodeRule.VotingConfigurationChanging);
             return about || !runsInItsPod(plan.get());
         }
-        // Elasticsearch does not list the node with its current pod. It may still be restarting while a node that
-        // belongs
-        // to the cluster is missing.
+        // Elasticsearch does not list the node with its current pod. It may still be restarting while a node
+        // that belongs to the cluster is missing.
         return s.nodes().stream().anyMatch(n -> !n.is(Remove) && n.hasBeenMember() && !n.isUp());
     }
 

@@ -51,7 +51,12 @@ public final class TargetCluster {
 
     /** The answer to a request that must succeed. If the cluster refuses it, the workflow must wait. */
     public <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
-        return switch (ask(request)) {
+        return accepted(ask(request));
+    }
+
+    /** The same for an answer that the caller has already. */
+    public static <T> T accepted(Outcome<T> outcome) {
+        return switch (outcome) {
             case Outcome.Accepted<T>(var value) -> value;
             case Outcome.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
         };

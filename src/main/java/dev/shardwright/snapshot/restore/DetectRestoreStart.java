@@ -48,7 +48,7 @@ record DetectRestoreStart(
                         there,
                         restored(
                                 cluster.require(api -> api.shardStates(open)),
-                                cluster.require(api -> api.recoveries(open))));
+                                TargetCluster.accepted(RestoreProgress.recoveries(cluster, open))));
     }
 
     private RestoreStart evaluate(List<IndexDetails> there, Set<String> restored) {

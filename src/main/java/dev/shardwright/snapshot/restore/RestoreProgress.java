@@ -38,9 +38,21 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     static RestoreProgress of(TargetCluster cluster, List<String> indices) {
         List<IndexShards> shards = allOf(cluster.ask(api -> api.shardStates(indices)));
         RestoreProgress progress = new RestoreProgress(shards, List.of());
-        return progress.isDone()
-                ? progress
-                : new RestoreProgress(shards, allOf(cluster.ask(api -> api.recoveries(indices))));
+        return progress.isDone() ? progress : new RestoreProgress(shards, allOf(recoveries(cluster, indices)));
+    }
+
+    /** A snapshot keeps the blocks of its indices. With a metadata block, Elasticsearch does not report recoveries. */
+    static Outcome<List<ShardRecovery>> recoveries(TargetCluster cluster, List<String> indices) {
+        Outcome<List<ShardRecovery>> outcome = cluster.ask(api -> api.recoveries(indices));
+        if (outcome instanceof Outcome.Refused<List<ShardRecovery>>(var why)
+                && why.type().equals("cluster_block_exception")) {
+            throw new WaitingException(
+                    SnapshotReason.Refused,
+                    "the progress cannot be read: " + ErrorText.of(why)
+                            + " To continue, remove the block of this index:"
+                            + " PUT /<index>/_settings {\"index.blocks.metadata\": null}");
+        }
+        return outcome;
     }
 
     private static <T> T allOf(Outcome<T> outcome) {

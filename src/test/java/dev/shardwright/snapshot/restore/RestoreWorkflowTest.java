@@ -156,6 +156,15 @@ class RestoreWorkflowTest {
         assertThat(world.cluster.changes).isEmpty();
     }
 
+    @Test
+    void aRestoredIndexWithAMetadataBlockIsNamedWithTheWayOut() {
+        RestoreWorld world = world();
+        world.cluster.stored.get("a").settings.put("index.blocks.metadata", "true");
+        runFor(world, 60);
+        assertThat(world.succeeded().getReason()).isEqualTo("Refused");
+        assertThat(world.succeeded().getMessage()).contains("index [a]", "{\"index.blocks.metadata\": null}");
+    }
+
     private static RestoreWorld worldWithUnreadable(String name, String... spec) {
         RestoreWorld world = world(spec);
         FakeIndex index = new FakeIndex(name, "foreign", 1, Map.of());

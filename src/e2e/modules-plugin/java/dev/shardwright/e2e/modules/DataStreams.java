@@ -40,7 +40,7 @@ public final class DataStreams {
         boolean hidden = request.text("expand_wildcards").orElse("").matches(".*(all|hidden).*");
         Map<String, DataStream> all = StreamMetadata.streams(state);
         Map<String, DataStream> found = new TreeMap<>();
-        for (String name : request.text("name").orElse("*").split(",")) {
+        for (String name : request.text("name").orElse("*").split(",", -1)) {
             if (Regex.isSimpleMatchPattern(name)) {
                 all.values().stream()
                         .filter(stream -> Regex.simpleMatch(name, stream.getName()) && (hidden || !stream.isHidden()))

@@ -140,7 +140,7 @@ public final class Shutdowns {
         @Override
         protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
             Map<String, SingleNodeShutdownMetadata> records = records(state);
-            request.text("nodeId").ifPresent(ids -> records.keySet().retainAll(Set.of(ids.split(","))));
+            request.text("nodeId").ifPresent(ids -> records.keySet().retainAll(Set.of(ids.split(",", -1))));
             List<Object> nodes = new ArrayList<>();
             records.values().forEach(record -> nodes.add(describe(record, state)));
             answer.onResponse(new MapResponse("nodes", nodes));
