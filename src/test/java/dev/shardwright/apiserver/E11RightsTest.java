@@ -78,7 +78,10 @@ class E11RightsTest extends OperatorTest {
         List<Call> calls = server.auditLog().since(mark, SERVICE_ACCOUNT + "/" + namespace);
         assertThat(calls).isNotEmpty().allSatisfy(call -> {
             assertThat(call.code()).as(call.toString()).isNotEqualTo(403);
-            assertThat(call.namespace()).as(call.toString()).isEqualTo(namespace);
+            // Every client may read the version of the API server.
+            assertThat(call.namespace())
+                    .as(call.toString())
+                    .isEqualTo(call.resource().equals("/version") ? "" : namespace);
         });
     }
 
