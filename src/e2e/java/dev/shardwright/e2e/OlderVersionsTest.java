@@ -59,6 +59,7 @@ class OlderVersionsTest {
         assertThat(cluster.status().orElseThrow().version()).isEqualTo(version);
         ClusterInUse inUse = ClusterInUse.fill(cluster);
         Elastic api = cluster.elastic();
+        api.send("PUT", "/orders", "{\"settings\": {\"number_of_replicas\": 0}}");
         api.index("orders", 100);
 
         Map<String, String> before = cluster.incarnations();
