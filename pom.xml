@@ -32,7 +32,7 @@
     <test.excluded>none</test.excluded>
     <!-- Which JUnit tags the e2e run takes; make e2e-full leaves it empty. -->
     <e2e.excludedGroups></e2e.excludedGroups>
-    <e2e.parallelism>4</e2e.parallelism>
+    <e2e.parallelism>3</e2e.parallelism>
   </properties>
 
   <dependencyManagement>
@@ -375,7 +375,7 @@
                 <include>dev/shardwright/e2e/**/*Test.java</include>
               </includes>
               <excludedGroups>${e2e.excludedGroups}</excludedGroups>
-              <!-- Four classes at a time, because half of their time is spent waiting. Those that disturb others are @Isolated. -->
+              <!-- Three classes at a time, because they often wait. With more, joining nodes time out on two cores. Those that disturb others are @Isolated. -->
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true

@@ -122,7 +122,8 @@ class A02BootstrapSettingTest {
 
     /** The value of the setting in the running process of the node. */
     private static JsonNode effective(Cluster cluster, String node) {
-        JsonNode nodes = cluster.elastic().get("/_nodes/" + node + "/settings").path("nodes");
+        // Other nodes leave a node that has just joined out of their answer until they are connected to it.
+        JsonNode nodes = cluster.elastic().get(node, "/_nodes/_local/settings").path("nodes");
         assertThat(nodes.size()).as("nodes called " + node).isEqualTo(1);
         return nodes.elements().next().path("settings").path("cluster").path("initial_master_nodes");
     }
