@@ -69,9 +69,9 @@ public abstract class MapAction extends MasterAction<MapRequest, MapResponse> {
     }
 
     /** Changes the cluster state, and continues when the change is published. A failure becomes the answer. */
+    @SuppressWarnings({"unused", "EffectivelyPrivate"})
     final void update(UnaryOperator<ClusterState> change, ActionListener<?> answer, Runnable next) {
         // The methods with a source are those of 7.17.
-        @SuppressWarnings({"unused", "EffectivelyPrivate"})
         ClusterStateUpdateTask task = new ClusterStateUpdateTask(Priority.URGENT) {
             @Override
             public ClusterState execute(ClusterState state) {

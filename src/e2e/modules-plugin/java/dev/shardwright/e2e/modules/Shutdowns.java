@@ -16,7 +16,6 @@ import org.elasticsearch.cluster.block.ClusterBlockLevel;
 import org.elasticsearch.cluster.metadata.Metadata;
 import org.elasticsearch.cluster.metadata.NodesShutdownMetadata;
 import org.elasticsearch.cluster.metadata.SingleNodeShutdownMetadata;
-import org.elasticsearch.cluster.metadata.SingleNodeShutdownMetadata.Type;
 import org.elasticsearch.cluster.node.DiscoveryNode;
 import org.elasticsearch.cluster.routing.RerouteService;
 import org.elasticsearch.cluster.routing.RoutingNode;
@@ -76,7 +75,7 @@ public final class Shutdowns {
             DiscoveryNode node = state.nodes().get(request.required("nodeId"));
             SingleNodeShutdownMetadata.Builder record = SingleNodeShutdownMetadata.builder()
                     .setNodeId(request.required("nodeId"))
-                    .setType(Type.parse(request.required("type")))
+                    .setType(SingleNodeShutdownMetadata.Type.parse(request.required("type")))
                     .setReason(request.required("reason"))
                     .setStartedAtMillis(System.currentTimeMillis())
                     .setNodeSeen(node != null)
@@ -148,11 +147,12 @@ public final class Shutdowns {
 
         private static Map<String, Object> describe(SingleNodeShutdownMetadata record, ClusterState state) {
             RoutingNode shards = state.getRoutingNodes().node(record.getNodeId());
-            int remaining = record.getType() == Type.RESTART || shards == null ? 0 : shards.size();
+            boolean restart = record.getType() == SingleNodeShutdownMetadata.Type.RESTART;
+            int remaining = restart || shards == null ? 0 : shards.size();
             boolean seen = record.getNodeSeen() || state.nodes().nodeExists(record.getNodeId());
             String status = remaining > 0
                     ? "IN_PROGRESS"
-                    : seen || record.getType() == Type.RESTART ? "COMPLETE" : "NOT_STARTED";
+                    : (seen || restart) ? "COMPLETE" : "NOT_STARTED";
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("node_id", record.getNodeId());
             json.put("type", record.getType().name());
