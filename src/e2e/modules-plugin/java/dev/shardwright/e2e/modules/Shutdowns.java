@@ -150,9 +150,7 @@ public final class Shutdowns {
             boolean restart = record.getType() == SingleNodeShutdownMetadata.Type.RESTART;
             int remaining = restart || shards == null ? 0 : shards.size();
             boolean seen = record.getNodeSeen() || state.nodes().nodeExists(record.getNodeId());
-            String status = remaining > 0
-                    ? "IN_PROGRESS"
-                    : (seen || restart) ? "COMPLETE" : "NOT_STARTED";
+            String status = remaining > 0 ? "IN_PROGRESS" : (seen || restart) ? "COMPLETE" : "NOT_STARTED";
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("node_id", record.getNodeId());
             json.put("type", record.getType().name());
