@@ -22,7 +22,11 @@ SERVICE_CIDR=10.96.0.0/16
 API_IP=10.244.0.1
 DNS_IP=10.244.0.2
 API_PORT=6443
+DOMAIN=kubernetes.test             # not cluster.local, so that tests find code that assumes the default
 node_ip() { echo "10.244.0.$((10 + $1))"; }
+
+# node_name N: node-N. The hosts that replace it are node-N-2, node-N-3 and so on.
+node_name() { echo "node-$1$(cat "$STATE/node-$1/suffix" 2>/dev/null || true)"; }
 
 ADMIN_CONFIG=$STATE/kubeconfig/admin
 AUDIT_LOG=$STATE/log/audit.log

@@ -19,6 +19,7 @@ control_plane_up() {
     --kubelet-client-certificate "$pki/kubelet-client.crt" --kubelet-client-key "$pki/kubelet-client.key" \
     --kubelet-preferred-address-types InternalIP --service-account-issuer https://kubernetes.default.svc \
     --service-account-key-file "$pki/sa.pub" --service-account-signing-key-file "$pki/sa.key" \
+    --enable-admission-plugins OwnerReferencesPermissionEnforcement \
     --authorization-mode Node,RBAC --allow-privileged --service-cluster-ip-range "$SERVICE_CIDR" \
     --audit-policy-file "$DEV/manifests/audit-policy.yaml" --audit-log-path "$AUDIT_LOG" --audit-log-maxsize 1024 --profiling=false
   wait_for 120 "the API server" api_ready
@@ -28,13 +29,22 @@ control_plane_up() {
     --node-monitor-grace-period 30s --bind-address 127.0.0.1 --profiling=false
   start kube-scheduler "$kube/kube-scheduler" --kubeconfig "$config/kube-scheduler" --leader-elect=false --bind-address 127.0.0.1 --profiling=false
   # kube-proxy does not change the host's connection tracking or the loopback network.
-  start kube-proxy "$kube/kube-proxy" --kubeconfig "$config/kube-proxy" --hostname-override node-1 --proxy-mode iptables --iptables-localhost-nodeports=false \
+  start kube-proxy "$kube/kube-proxy" --kubeconfig "$config/kube-proxy" --hostname-override "$(proxy_node)" --proxy-mode iptables --iptables-localhost-nodeports=false \
     --cluster-cidr "$POD_CIDR" --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0 \
     --healthz-bind-address 127.0.0.1:10256 --metrics-bind-address 127.0.0.1:10249
   corefile >"$STATE/Corefile"
   start coredns "$CACHE_KUBE/coredns" -conf "$STATE/Corefile"
   start provisioner "$DEV/lib/provisioner" "$config/provisioner" "$STATE/volumes"
-  kubectl apply -f "$DEV/manifests/storage-class.yaml" >/dev/null
+  kubectl apply -f "$DEV/manifests/storage-class.yaml" -f "$DEV/manifests/unreliable-storage.yaml" >/dev/null
+}
+
+# One kube-proxy serves all nodes. It needs the name of a Node that exists.
+proxy_node() {
+  local i
+  for i in $(seq "$(nodes)"); do
+    if node_exists "$i"; then node_name "$i" && return; fi
+  done
+  node_name 1
 }
 
 # DNS records follow the API server immediately: no cache, and a short TTL for clients.
@@ -44,7 +54,7 @@ corefile() {
   bind $DNS_IP
   ready 127.0.0.1:18181
   errors
-  kubernetes cluster.local in-addr.arpa {
+  kubernetes $DOMAIN in-addr.arpa {
     kubeconfig $STATE/kubeconfig/coredns
     ttl 5
   }

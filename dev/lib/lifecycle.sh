@@ -32,7 +32,7 @@ up() {
   mkdir -p "$STATE" "$RUN"
   remember_host
   echo "$want" >"$STATE/nodes"
-  make_pki "$want"
+  make_pki
   host_network_up "$want"
   daemons_cgroup_up
   say "created keys, addresses and routes"
@@ -103,7 +103,7 @@ status() {
     exit 1
   fi
   for name in $DAEMONS; do told "$name" running "$name" "$name"; done
-  for i in $(seq "$(nodes)"); do told "node-$i" node_runs "$i"; done
+  for i in $(seq "$(nodes)"); do told "$(node_name "$i")" node_runs "$i"; done
   if api_ready >/dev/null 2>&1; then
     kubectl get nodes -L topology.kubernetes.io/zone
   else
@@ -120,7 +120,7 @@ known_node() {
 stop_node() {
   known_node "$1"
   node_down "$1"
-  say "stopped node-$1"
+  say "stopped $(node_name "$1")"
 }
 
 start_node() {
@@ -129,9 +129,27 @@ start_node() {
   wait_for 60 "containerd of node-$1" containerd_answers "$1"
   kubelet_up "$1"
   # A node that was down for less than the grace period is still reported as ready, so check its kubelet.
-  wait_for 60 "the kubelet of node-$1" kubectl get --raw "/api/v1/nodes/node-$1/proxy/healthz"
+  wait_for 60 "the kubelet of node-$1" kubectl get --raw "/api/v1/nodes/$(node_name "$1")/proxy/healthz"
   wait_for 120 "node-$1 to be ready" node_ready "$1"
-  say "started node-$1"
+  say "started $(node_name "$1")"
+}
+
+remove_node() {
+  local name i others=0
+  known_node "$1"
+  node_exists "$1" || die "node $1 was already removed. dev/cluster start-node $1 starts a new host in its place"
+  for i in $(seq "$(nodes)"); do
+    if [ "$i" != "$1" ] && node_exists "$i"; then others=$((others + 1)); fi
+  done
+  [ "$others" -gt 0 ] || die "node $1 is the last node. dev/cluster down removes the cluster"
+  name=$(node_name "$1")
+  node_down "$1"
+  # kube-proxy ends when its Node is deleted. Its rules stay in place until it runs again.
+  [ "$(proxy_node)" != "$name" ] || end "$(pids kube-proxy)"
+  kubectl delete node "$name" --ignore-not-found >/dev/null
+  node_erase "$1"
+  control_plane_up
+  say "removed $name and its volumes"
 }
 
 restart_api() {

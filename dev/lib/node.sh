@@ -3,7 +3,7 @@
 
 ctr_on() { local n=$1; shift; ctr --address "$RUN/node-$n/containerd.sock" --namespace k8s.io "$@"; }
 
-node_ready() { [ "$(kubectl get node "node-$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = True ]; }
+node_ready() { [ "$(kubectl get node "$(node_name "$1")" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = True ]; }
 node_runs() { running "containerd-$1" containerd && running "kubelet-$1" kubelet; }
 
 # Removes the leftovers of a killed containerd: its containers, their mounts and network namespaces.
@@ -73,9 +73,11 @@ X
 containerd_answers() { ctr_on "$1" version; }
 
 kubelet_up() {
-  local dir=$STATE/node-$1 address
+  local dir=$STATE/node-$1 address name
   if running "kubelet-$1" kubelet; then return 0; fi
   address=$(node_ip "$1")
+  name=$(node_name "$1")
+  node_login "$name"
   mkdir -p "$dir/kubelet" "$dir/pod-logs"
   cgroup_up "$1"
   echo "nameserver $DNS_IP" >"$STATE/resolv.conf"
@@ -95,7 +97,7 @@ featureGates: {KubeletInUserNamespace: $(has_cap_sys_resource && echo false || e
 authentication: {anonymous: {enabled: false}, webhook: {enabled: true}, x509: {clientCAFile: $STATE/pki/ca.crt}}
 authorization: {mode: Webhook}
 clusterDNS: [$DNS_IP]
-clusterDomain: cluster.local
+clusterDomain: $DOMAIN
 resolvConf: $STATE/resolv.conf
 podLogsDir: $dir/pod-logs
 volumePluginDir: $dir/volume-plugins
@@ -106,8 +108,8 @@ nodeLeaseDurationSeconds: 20
 evictionHard: {nodefs.available: "1%", nodefs.inodesFree: "1%", imagefs.available: "1%", memory.available: "100Mi"}
 imageGCHighThresholdPercent: 100
 X
-  start "kubelet-$1" "$CACHE_KUBE/kubelet" --config "$dir/kubelet.yaml" --kubeconfig "$STATE/kubeconfig/node-$1" \
-    --hostname-override "node-$1" --node-ip "$address" --root-dir "$dir/kubelet" --cert-dir "$dir/kubelet/pki" \
+  start "kubelet-$1" "$CACHE_KUBE/kubelet" --config "$dir/kubelet.yaml" --kubeconfig "$STATE/kubeconfig/$name" \
+    --hostname-override "$name" --node-ip "$address" --root-dir "$dir/kubelet" --cert-dir "$dir/kubelet/pki" \
     --node-labels "topology.kubernetes.io/zone=zone-$1,topology.kubernetes.io/region=dev"
 }
 
@@ -123,4 +125,18 @@ node_remove() {
   node_down "$1"
   unmount_below "$STATE/node-$1"
   cgroup_down "node-$1"
+}
+
+# Whether the kubelet of node N has run under its current name.
+node_exists() { [ -d "$STATE/node-$1/kubelet" ]; }
+
+# Deletes the volumes and the kubelet's files of a node, and chooses the name of the host that replaces it. The images
+# stay, so that the next host starts quickly.
+node_erase() {
+  local dir=$STATE/node-$1 name suffix
+  name=$(node_name "$1")
+  suffix=$(cat "$dir/suffix" 2>/dev/null || echo -1)
+  node_remove "$1"
+  rm -rf --one-file-system "$dir/kubelet" "$dir/pod-logs" "${STATE:?}/volumes/$name" "$STATE/kubeconfig/$name"
+  echo "$((suffix - 1))" >"$dir/suffix"
 }

@@ -24,9 +24,14 @@ X
   rm "$1.key" "$1.crt"
 }
 
-# make_pki NODES: writes to a temporary folder and renames it, so that an interrupted run leaves no incomplete set.
+# node_login NAME: creates the kubeconfig file of a kubelet, unless it exists.
+node_login() {
+  [ -s "$STATE/kubeconfig/$1" ] || (umask 077 && cd "$STATE/pki" && login "$1" "/O=system:nodes/CN=system:node:$1")
+}
+
+# Writes to a temporary folder and renames it, so that an interrupted run leaves no incomplete set.
 make_pki() {
-  local pki=$STATE/pki i
+  local pki=$STATE/pki
   [ ! -d "$pki" ] || return 0
   rm -rf "$pki.new"
   mkdir -p "$pki.new" "$STATE/kubeconfig"
@@ -37,7 +42,7 @@ make_pki() {
       -subj /CN=shardwright-dev 2>/dev/null
     openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out sa.key 2>/dev/null
     openssl pkey -in sa.key -pubout -out sa.pub
-    certificate apiserver /CN=kube-apiserver "subjectAltName=DNS:localhost,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc,DNS:kubernetes.default.svc.cluster.local,IP:127.0.0.1,IP:$API_IP,IP:${SERVICE_CIDR%.0/*}.1"
+    certificate apiserver /CN=kube-apiserver "subjectAltName=DNS:localhost,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc,DNS:kubernetes.default.svc.$DOMAIN,IP:127.0.0.1,IP:$API_IP,IP:${SERVICE_CIDR%.0/*}.1"
     certificate kubelet-client /O=system:masters/CN=kube-apiserver-kubelet-client extendedKeyUsage=clientAuth
     login admin /O=system:masters/CN=admin
     login kube-controller-manager /CN=system:kube-controller-manager
@@ -46,7 +51,6 @@ make_pki() {
     # These users have their own names in the audit log. system:masters gives them all permissions without RBAC rules.
     login coredns /O=system:masters/CN=system:coredns
     login provisioner /O=system:masters/CN=system:provisioner
-    for i in $(seq "$1"); do login "node-$i" "/O=system:nodes/CN=system:node:node-$i"; done
   )
   mv "$pki.new" "$pki"
 }

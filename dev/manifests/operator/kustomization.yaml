@@ -5,6 +5,8 @@ resources:
   - ../../../deploy/manifests
   - ../../../deploy/zones
   - ../../../deploy/drill-clusters
+  - ../../../deploy/adopt-orphans
+  - ../../../deploy/lost-volumes
 patches:
   # Tests keep all processors busy. With its usual share of them, the operator would need a minute for each restart.
   - target: {kind: Deployment}
