@@ -135,7 +135,7 @@ final class CompareSection implements Section {
             double before = process.cpu();
             Instant began = fleet.apply().began();
             double forStatefulSets = process.cpu() - before;
-            fleet.awaitStalled();
+            fleet.awaitReported();
             Pause.of("idle", BenchSetting.REST.seconds());
             // The benchmark has the same user, and writes each resource once.
             double writes = audit.of("admin", began, Instant.now())

@@ -39,6 +39,9 @@ final class Fleet {
      */
     private static final int CONNECTIONS = 4;
 
+    /** The reasons of Stalled in the first ten minutes, and after them. */
+    private static final Set<String> UNSCHEDULABLE = Set.of("PodsPending", "NodesUnschedulable");
+
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private final TestNamespace namespace;
@@ -151,25 +154,25 @@ final class Fleet {
     }
 
     /** Waits until each cluster reports that its pods cannot be scheduled. */
-    void awaitStalled() {
+    void awaitReported() {
         int all = manifests.size();
-        Waiting.until("all clusters stalled", TIMEOUT, () -> stalled() + " of " + all, () -> stalled() == all);
+        Waiting.until("all clusters reported", TIMEOUT, () -> reported() + " of " + all, () -> reported() == all);
     }
 
-    /** The number of clusters that report Stalled for their current generation. */
-    long stalled() {
+    /** The number of clusters that report for their current generation that their pods cannot be scheduled. */
+    long reported() {
         return client().resources(ElasticCluster.class).inNamespace(namespace.name()).list().getItems().stream()
-                .filter(Fleet::isStalled)
+                .filter(Fleet::isReported)
                 .count();
     }
 
-    private static boolean isStalled(ElasticCluster cluster) {
+    private static boolean isReported(ElasticCluster cluster) {
         ElasticClusterStatus status = cluster.getStatus();
         return status != null
                 && cluster.getMetadata().getGeneration().equals(status.observedGeneration())
                 && status.conditions().stream()
                         .anyMatch(c ->
-                                c.getType().equals("Stalled") && c.getStatus().equals("True"));
+                                c.getType().equals("Stalled") && UNSCHEDULABLE.contains(c.getReason()));
     }
 
     TestNamespace namespace() {

@@ -88,17 +88,17 @@ final class MassSection implements Section {
                 Duration.between(made.began(), settled).toMillis() / 1000.0,
                 "s"));
         lines.add(Line.of("cpu-settled", "CPU until then", cpuSettled, "s"));
-        lines.add(Line.of("reconciled", "clusters reconciled", (double) fleet.stalled(), "", Goal.exactly(clusters)));
+        lines.add(Line.of("reconciled", "clusters reconciled", (double) fleet.reported(), "", Goal.exactly(clusters)));
         lines.add(targets.memoryLine("memory-settled", "resident memory then", process.memory()));
         lines.add(Line.of("memory-peak", "resident memory, peak", process.memoryPeak(), "MB"));
     }
 
-    /** Waits until each cluster reports Stalled and the operator stops writing. Returns the time of the last write. */
+    /** Waits until each cluster reports its unschedulable pods and the operator stops writing. Returns the time of the last write. */
     private Instant settled(Installation installation, Fleet fleet) {
         AtomicReference<Instant> last = new AtomicReference<>();
-        Waiting.until("all clusters settled", TIMEOUT, () -> fleet.stalled() + " of " + clusters, () -> {
+        Waiting.until("all clusters settled", TIMEOUT, () -> fleet.reported() + " of " + clusters, () -> {
             last.set(NoMoreWrites.await(installation));
-            return fleet.stalled() >= clusters;
+            return fleet.reported() >= clusters;
         });
         return last.get();
     }

@@ -105,8 +105,8 @@ class A08BadInputTest {
         cluster.namespace().apply(manifest.put("/version", MISSING_VERSION));
         Cluster fresh = cluster.namespace().cluster("new");
 
-        Condition stalled = fresh.await("Stalled", "True", Duration.ofMinutes(3));
-        assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
+        Condition stalled = fresh.awaitStalledMessage("image", Duration.ofMinutes(3));
+        assertImageIsMissing(stalled);
 
         cluster.namespace().apply(manifest);
         fresh.awaitGreen();
@@ -121,8 +121,8 @@ class A08BadInputTest {
         Map<String, String> before = cluster.incarnations();
         cluster.namespace().apply(GOOD.put("/version", MISSING_VERSION));
 
-        Condition stalled = cluster.await("Stalled", "True", LATER);
-        assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
+        Condition stalled = cluster.awaitStalledMessage("image", LATER);
+        assertImageIsMissing(stalled);
         Waiting.during(
                 "no further node restarts",
                 STABLE_PERIOD,
@@ -147,6 +147,12 @@ class A08BadInputTest {
                 .hasMessageContaining("at least one pool needs the role master");
         assertThat(ObjectVersions.of(cluster.namespace().cluster("headless")).objects())
                 .isEmpty();
+    }
+
+    /** Stalled is True at once only if a registry answers that the image does not exist. */
+    private static void assertImageIsMissing(Condition stalled) {
+        assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
+        assertThat(stalled.getStatus() + " " + stalled.getReason()).isIn("False PodsPending", "True NodesFailing");
     }
 
     private static void assertUnchangedUntilFixed(

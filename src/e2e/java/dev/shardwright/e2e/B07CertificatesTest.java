@@ -43,7 +43,7 @@ class B07CertificatesTest {
         assertThat(transport).hasSize(1);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            ClusterManifest restarting = MIXED.put("/update", "{restartTrigger: first}");
+            ClusterManifest restarting = MIXED.put("/update/restartTrigger", "first");
             cluster.namespace().apply(restarting);
             Waiting.until("the first node restarted", BEGINNING, cluster::progress, () -> !cluster.incarnations()
                     .equals(before));

@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.Changes.applyAndWait;
 import static dev.shardwright.e2e.Changes.podNames;
 import static dev.shardwright.e2e.Changes.replicas;
+import static dev.shardwright.e2e.Changes.restarted;
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +66,7 @@ class B08DisasterTest {
             try (Repeatedly kills = killing(operator)) {
                 applyAndWait(cluster, replicas(MIXED, "node", 4), LONG);
                 applyAndWait(cluster, MIXED, LONG);
-                applyAndWait(cluster, MIXED.put("/update", "{restartTrigger: first}"), LONG);
+                applyAndWait(cluster, MIXED.put("/update/restartTrigger", "first"), LONG);
                 figures.record("operator-killed-times", kills.times());
                 assertThat(kills.times()).as("kills").isGreaterThan(3);
             }
@@ -152,7 +153,7 @@ class B08DisasterTest {
         Cluster cluster = namespaces.open("b8-pods").apply(MIXED).awaitGreen();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            cluster.namespace().apply(MIXED.put("/update", "{restartTrigger: first}"));
+            cluster.namespace().apply(MIXED.put("/update/restartTrigger", "first"));
             for (int i = 0; i < PODS_TO_DELETE; i++) {
                 deleteAny(cluster);
             }
@@ -172,7 +173,7 @@ class B08DisasterTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             Map<String, String> before = cluster.incarnations();
-            cluster.namespace().apply(MIXED.put("/update", "{restartTrigger: first}"));
+            cluster.namespace().apply(MIXED.put("/update/restartTrigger", "first"));
             for (int restarted = 1; restarted <= 3; restarted++) {
                 int wanted = restarted;
                 Waiting.until(

@@ -55,7 +55,7 @@ class B11BlockedUpgradeTest {
             Waiting.during("no pod restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()
                     .equals(before));
 
-            cluster.namespace().apply(NEW.put("/update", "{ignoreRules: [%s]}".formatted(RULE)));
+            cluster.namespace().apply(NEW.put("/update/ignoreRules", "[%s]".formatted(RULE)));
             Waiting.until("upgraded", EVERY_NODE, cluster::progress, () -> cluster.status()
                     .filter(s -> NEW_VERSION.equals(s.version()) && "3/3".equals(s.nodes()))
                     .isPresent());

@@ -45,13 +45,6 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
                 of("future version", m -> m.put("/version", "10.0.0"), "version", "10.0.0"),
                 of("version that is a word", m -> m.put("/version", "latest"), "version"),
                 of(
-                        "storage shrinks",
-                        m -> m.putInPool(POOL, "storage", "size: 1Gi"),
-                        "storage",
-                        "shrink",
-                        "2Gi",
-                        "1Gi"),
-                of(
                         "storage class changes",
                         m -> m.putInPool(POOL, "storage", "{size: 2Gi, storageClassName: other}"),
                         "storageClassName",
@@ -68,6 +61,13 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
     /** Mistakes that the API server may accept. In that case, the condition Stalled must report them. */
     static List<BadInput> explained() {
         return List.of(
+                of(
+                        "storage shrinks",
+                        m -> m.putInPool(POOL, "storage", "size: 1Gi"),
+                        "storage",
+                        "shrink",
+                        "2Gi",
+                        "1Gi"),
                 of("downgrade", m -> m.put("/version", "8.1.0"), "version", AVAILABLE.newest(), "8.1.0"),
                 of("downgrade to 7.17", m -> m.put("/version", "7.17.0"), "version", AVAILABLE.newest(), "7.17.0"),
                 of("operator-owned key in config", m -> m.put("/config", "cluster.name: mine"), "cluster.name"),

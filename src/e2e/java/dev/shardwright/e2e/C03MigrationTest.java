@@ -140,7 +140,7 @@ class C03MigrationTest {
             operator.killAndAwaitNext();
             resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Proceed"));
             resources.await(Migration.class, "up", "Succeeded", "True", "Switched", SOON);
-            assertThat(serviceTarget(namespace)).isEqualTo("new-http." + namespace.name() + ".svc.cluster.local");
+            assertThat(serviceTarget(namespace)).isEqualTo(namespace.cluster("new").serviceName());
             MigrationStatus end = status(resources, "up");
             assertThat(end.catchUp().round()).as("rounds before the block").isPositive();
             long blocked = Duration.between(Instant.parse(end.blockedAt()), Instant.parse(end.switchedAt()))

@@ -75,8 +75,8 @@ class F01CompanyPoliciesTest {
     void sidecarWithoutImage(TestNamespaces namespaces) {
         Cluster cluster = namespaces.open("f1-u4b").apply(withSidecar(SINGLE, "registry.invalid/help:1", ""));
         cluster.awaitPlan("the unready sidecar", TIMEOUT, p -> "Unready".equals(p.state()));
-        assertThat(cluster.condition("Stalled"))
-                .hasValueSatisfying(c -> assertThat(c.getMessage()).contains("container help"));
+        assertThat(cluster.awaitStalledMessage("container help", TIMEOUT).getReason())
+                .isIn("PodsPending", "NodesFailing");
 
         cluster.namespace().apply(withSidecar(SINGLE, IMAGE, ""));
 

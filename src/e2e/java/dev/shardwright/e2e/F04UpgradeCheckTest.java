@@ -81,7 +81,7 @@ class F04UpgradeCheckTest {
 
     private void requestedCheckNamesBlockingIndices(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
-        cluster.namespace().apply(at(between).put("/update", "{check: " + newest + "}"));
+        cluster.namespace().apply(at(between).put("/update/check", "" + newest + ""));
         Condition found = cluster.await("Upgradeable", "False", SOON);
         assertThat(found.getMessage()).contains(newest, ANCIENT, "early", "PUT /<index>/_block/write");
         assertThat(cluster.is("Stalled")).isFalse();
@@ -102,7 +102,7 @@ class F04UpgradeCheckTest {
     }
 
     private void withoutCheckFirstNodeFailsAndRevertWorks(Cluster cluster) {
-        cluster.namespace().apply(at(newest).put("/update", "{ignoreRules: [UpgradeBlocked]}"));
+        cluster.namespace().apply(at(newest).put("/update/ignoreRules", "[UpgradeBlocked]"));
         Waiting.until("the node's own error", A_FEW_NODES, cluster::progress, () -> cluster.condition("Stalled")
                 .filter(c -> c.getReason().equals("NodesFailing"))
                 .filter(c -> c.getMessage().contains("must be marked as read-only"))

@@ -38,7 +38,7 @@ record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<S
                 new Operation("a pool replaced", renamed(START, "data", "store"), (c, before) -> !c.pods("store")
                         .isEmpty()),
                 new Operation(
-                        "every node restarted", START.put("/update", "{restartTrigger: again}"), Operation::replaced),
+                        "every node restarted", START.put("/update/restartTrigger", "again"), Operation::replaced),
                 new Operation(
                         "an upgrade to a version without an image",
                         START.put("/version", MISSING_VERSION),

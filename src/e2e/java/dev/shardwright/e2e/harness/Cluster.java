@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One ElasticCluster in a namespace, as a user sees it. */
 public final class Cluster {
@@ -71,6 +73,16 @@ public final class Cluster {
             if (observed()) {
                 condition(type).filter(c -> wanted.equals(c.getStatus())).ifPresent(found::set);
             }
+            return found.get() != null;
+        });
+        return found.get();
+    }
+
+    /** Waits until the message of Stalled contains the text. A wait that may end by itself has the status False. */
+    public Condition awaitStalledMessage(String text, Duration atMost) {
+        AtomicReference<Condition> found = new AtomicReference<>();
+        Waiting.until("the status of " + name + " to say " + text, atMost, this::progress, () -> {
+            condition("Stalled").filter(c -> c.getMessage().contains(text)).ifPresent(found::set);
             return found.get() != null;
         });
         return found.get();
@@ -164,6 +176,39 @@ public final class Cluster {
                 .withLabels(Labels.selector(name))
                 .list()
                 .getItems();
+    }
+
+    /** The UID of each volume claim, by its name. */
+    public Map<String, String> claimUids() {
+        return claims().stream()
+                .collect(Collectors.toMap(c -> c.getMetadata().getName(), c -> c.getMetadata().getUid()));
+    }
+
+    /** Waits until a claim of this name exists that does not have this UID. */
+    public void awaitNewClaim(String claim, String oldUid, Duration atMost) {
+        Waiting.until("a new claim " + claim, atMost, this::progress, () -> !oldUid.equals(claimUids().getOrDefault(claim, oldUid)));
+    }
+
+    /** The full DNS name of its Service, with the domain that the kubelet has given to its pods. */
+    public String serviceName() {
+        String suffix = Stream.of(file(Pods.name(pods().getFirst()), "/etc/resolv.conf").split("\\s+", -1))
+                .filter(word -> word.startsWith(namespace.name() + ".svc."))
+                .findFirst()
+                .orElseThrow();
+        return Names.httpService(name) + "." + suffix;
+    }
+
+    /** The names of the pods to which its Service sends new connections. */
+    public List<String> endpoints() {
+        return namespace.client().discovery().v1().endpointSlices().inNamespace(namespace.name())
+                .withLabel("kubernetes.io/service-name", Names.httpService(name))
+                .list()
+                .getItems()
+                .stream()
+                .flatMap(slice -> slice.getEndpoints().stream())
+                .filter(endpoint -> Boolean.TRUE.equals(endpoint.getConditions().getReady()))
+                .map(endpoint -> endpoint.getTargetRef().getName())
+                .toList();
     }
 
     /** The UID and restart count of each pod, by pod name. They change when a pod is restarted or replaced. */

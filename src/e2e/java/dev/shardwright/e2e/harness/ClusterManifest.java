@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
@@ -27,10 +28,11 @@ public final class ClusterManifest {
         this.root = root;
     }
 
-    /** Loads a file from src/e2e/resources/clusters. */
+    /** Loads a file from src/e2e/resources/clusters. Its nodes stop without a delay, which saves time. */
     public static ClusterManifest load(String name) {
         return parse(Template.fill(
-                "clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)));
+                "clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)))
+                .withStopDelay(Duration.ZERO);
     }
 
     /** Reads a file that contains one ElasticCluster, and gives it the newest available version. */
@@ -61,6 +63,11 @@ public final class ClusterManifest {
     /** Returns a copy with another version of Elasticsearch. */
     public ClusterManifest withVersion(String version) {
         return with(m -> m.spec().put("version", version));
+    }
+
+    /** Returns a copy in which a stopping node goes on serving for this time. */
+    public ClusterManifest withStopDelay(Duration delay) {
+        return put("/update/stopDelaySeconds", String.valueOf(delay.toSeconds()));
     }
 
     public String name() {
@@ -98,6 +105,11 @@ public final class ClusterManifest {
     /** Returns a copy with this YAML in a field of a pool. */
     public ClusterManifest putInPool(String pool, String field, String yaml) {
         return with(m -> m.pool(pool).set(field, node(yaml)));
+    }
+
+    /** Returns a copy in which the pods of a pool run on this host. */
+    public ClusterManifest onHost(String pool, String host) {
+        return putInPool(pool, "podTemplate", "{spec: {nodeSelector: {kubernetes.io/hostname: %s}}}".formatted(host));
     }
 
     private static JsonNode node(String yaml) {

@@ -26,6 +26,12 @@ public final class LocalKubernetes {
         return this;
     }
 
+    /** Skips the test on any Kubernetes but that of dev/cluster. */
+    public LocalKubernetes requireOneHost() {
+        Assumptions.assumeTrue(isOneHost(), "needs the Kubernetes of dev/cluster");
+        return this;
+    }
+
     static boolean isTarget() {
         return command().isPresent();
     }
@@ -51,6 +57,12 @@ public final class LocalKubernetes {
     /** Starts the node again and waits until it is ready. */
     public void start(String node) {
         cluster("start-node", number(node));
+    }
+
+    /** Removes the node with its Node object and its volumes, and starts an empty one with a new name. */
+    public void replace(String node) {
+        cluster("remove-node", number(node));
+        start(node);
     }
 
     /** Kills the API server and starts a new one. */
@@ -105,9 +117,9 @@ public final class LocalKubernetes {
         }
     }
 
-    /** The nodes of dev/cluster are named node-NUMBER, and its commands take only the number. */
+    /** The nodes of dev/cluster are named node-NUMBER or node-NUMBER-SUFFIX, and its commands take only the number. */
     private static String number(String node) {
-        return node.replaceFirst("^node-", "");
+        return node.replaceFirst("^node-([0-9]).*", "$1");
     }
 
     private static void cluster(String... arguments) {

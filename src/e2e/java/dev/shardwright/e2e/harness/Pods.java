@@ -29,6 +29,11 @@ public final class Pods {
         return pod.getMetadata().getName();
     }
 
+    /** The name of its Kubernetes node, or null if it is not scheduled. */
+    public static String host(Pod pod) {
+        return pod.getSpec().getNodeName();
+    }
+
     public static String uid(Pod pod) {
         return pod.getMetadata().getUid();
     }

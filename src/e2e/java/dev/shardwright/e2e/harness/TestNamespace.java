@@ -41,15 +41,25 @@ public final class TestNamespace implements AutoCloseable {
     static TestNamespace create(KubernetesClient client, String prefix) {
         String suffix = Integer.toString(ThreadLocalRandom.current().nextInt(36 * 36 * 36 * 36), 36);
         TestNamespace namespace = new TestNamespace(client, "e2e-" + prefix + "-" + suffix.toLowerCase(Locale.ROOT));
+        namespace.create();
+        return namespace;
+    }
+
+    private void create() {
         Namespace object = new NamespaceBuilder()
                 .withNewMetadata()
-                .withName(namespace.name)
+                .withName(name)
                 .addToLabels(LABEL, "true")
                 .endMetadata()
                 .build();
         client.namespaces().resource(object).create();
-        OPEN.add(namespace);
-        return namespace;
+        OPEN.add(this);
+    }
+
+    /** Deletes it with all its objects, and creates an empty one of the same name. */
+    public void recreate() {
+        close();
+        create();
     }
 
     /** Deletes the namespaces that an interrupted run left behind. */
