@@ -40,7 +40,7 @@ export function state(resource) {
     const stalled = condition(resource, 'Stalled');
     const changing = condition(resource, 'Reconciling');
     if (resource.metadata.deletionTimestamp) return {tone: 'busy', text: 'Being deleted'};
-    if (isOutdated(resource)) return {tone: 'unknown', text: resource.status ? 'Change not read yet' : 'No status yet'};
+    if (isOutdated(resource)) return {tone: 'unknown', text: resource.status?.observedGeneration > 0 ? 'Change not read yet' : 'No status yet'};
     if (stalled?.status === 'True') return because('bad', stalled);
     if (ended) return because(finished(ended), ended);
     if (!ready) return {tone: 'unknown', text: 'No status yet'};

@@ -145,7 +145,7 @@ public record NodePool(
     public NodePool sized(int nodes, String volume) {
         return NodePoolBuilder.builder(this)
                 .replicas(nodes)
-                .storage(new Storage(volume, storage.storageClassName()))
+                .storage(new Storage(volume, storage.storageClassName(), storage.replaceLostVolumeAfter()))
                 .build();
     }
 

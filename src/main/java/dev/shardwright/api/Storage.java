@@ -30,4 +30,11 @@ public record Storage(
         @Size(min = 1, max = 253)
         @JsonPropertyDescription("StorageClass of the volumes. Default: the default class of the Kubernetes cluster."
                 + " It cannot change afterwards; to move to another class, add a pool and remove this one.")
-        String storageClassName) {}
+        String storageClassName,
+
+        @Size(max = 16)
+        @ValidationRule(value = Autoscaling.DURATION, message = "storage.replaceLostVolumeAfter: " + Autoscaling.DURATION_MESSAGE)
+        @JsonPropertyDescription("For volumes on the disk of one host. If the Kubernetes node has not existed for this time, for"
+                + " example 10m, and other nodes have all data, the operator deletes the volume claim, and the node starts with"
+                + " a new volume. Default: never. The operator needs an additional permission: deploy/lost-volumes.")
+        String replaceLostVolumeAfter) {}

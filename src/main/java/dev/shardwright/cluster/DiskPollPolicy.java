@@ -1,5 +1,8 @@
 package dev.shardwright.cluster;
 
+import java.util.Set;
+import java.util.Objects;
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.capacity.CapacityRisk;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
@@ -17,11 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Decides when disks and shards are read although nothing changes: about once a minute for clusters with autoscaling,
- * and about once an hour for others.
+ * Decides when disks and shards are read although nothing changes: about once a minute for clusters with autoscaling or with
+ * copies that may need another awareness, and about once an hour for others.
  */
 public final class DiskPollPolicy {
     private static final Duration FOR_AUTOSCALING = Duration.ofSeconds(60);
+    private static final Duration FOR_AWARENESS = Duration.ofSeconds(60);
     private static final Duration AT_RISK = Duration.ofMinutes(5);
     private static final Duration OTHERWISE = Duration.ofMinutes(60);
 
@@ -62,6 +66,9 @@ public final class DiskPollPolicy {
             lastFailure.put(id, report.now());
             return Optional.empty();
         }
+        if (mayDependOnAwareness(report)) {
+            return Optional.of(FOR_AWARENESS);
+        }
         if (report.pollMode() != PollMode.STEADY
                 || report.plan().isHibernated()
                 || report.seen().elasticsearch().known().isEmpty()) {
@@ -71,6 +78,16 @@ public final class DiskPollPolicy {
                 report.capacity().filter(CapacityRisk::exists).isPresent()
                         ? AT_RISK
                         : OTHERWISE.plusMinutes(Math.floorMod(id.hashCode(), SPREAD_MINUTES)));
+    }
+
+    /** Whether data nodes share a host, and either a copy has no place or awareness may not have been set yet. */
+    private static boolean mayDependOnAwareness(ReconcileResult report) {
+        return report.plan().mayAct()
+                && report.seen().elasticsearch().known()
+                        .filter(facts -> facts.health().unassignedShards() > 0 || report.pollMode() == PollMode.ACTIVE)
+                        .map(facts -> facts.nodes().stream().map(node -> node.attributes().get(Awareness.HOST)).filter(Objects::nonNull).toList())
+                        .filter(hosts -> Set.copyOf(hosts).size() < hosts.size())
+                        .isPresent();
     }
 
     public void forget(ResourceID id) {

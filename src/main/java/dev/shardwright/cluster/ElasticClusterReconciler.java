@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.observation.VolumeHostWatch;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
@@ -93,6 +94,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final ChangeSignal<ElasticCluster> signal = new ChangeSignal<>(this::forget);
     private final UserSecrets userSecrets;
     private final KubernetesNodes kubernetesNodes;
+    private final VolumeHostWatch volumeHosts;
     private final ElasticsearchMonitor monitor;
     private final CertificateWatch certificates;
     private final UpgradeWatch upgrades;
@@ -137,6 +139,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         this.clock = clock;
         this.userSecrets = new UserSecrets(client, this::secretsOfOthers, signal::changed);
         this.kubernetesNodes = new KubernetesNodes(client, zoneKeys, clock, signal::changed);
+        this.volumeHosts = new VolumeHostWatch(client, clock, BackgroundReads.threads("volume-hosts"), signal::changed);
         this.monitor = new ElasticsearchMonitor(clock, HttpElasticsearch::new, signal::changed);
         this.certificates = new CertificateWatch(clock, BackgroundReads.threads("certificate-watch"), signal::changed);
         this.upgrades = new UpgradeWatch(clock, BackgroundReads.threads("upgrade-watch"), signal::changed);
@@ -153,7 +156,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         CreationFailures creationFailures = new CreationFailures(context, caches);
         PendingDeletions expectations = new PendingDeletions();
         ExternalState externalState =
-                new WatchedExternalState(creationFailures, userSecrets, kubernetesNodes, monitor, upgrades);
+                new WatchedExternalState(creationFailures, userSecrets, kubernetesNodes, volumeHosts, monitor, upgrades);
         KubernetesApi api = new ClientKubernetesApi(client);
         watches = new ClusterWatches(monitor, certificates, upgrades, loader(api), caches, directory);
         applier = new Applier(api, caches);
@@ -324,6 +327,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         reconciliation.forget(id);
         userSecrets.forget(id);
         kubernetesNodes.forget(id);
+        volumeHosts.forget(id);
         reporter.forget(id);
         requeuePolicy.forget(id);
         applier.forget(id);

@@ -71,6 +71,7 @@ public final class RequeuePolicy {
 
     private static boolean isChanging(ReconcileResult report) {
         return report.plan().changesNodes()
+                || !report.seen().volumeHosts().isEmpty()
                 || report.credentials().rotating()
                 || report.plan().bootstrap().isBeingRecorded()
                 || !SecureSettingsReload.waiting(report.seen(), report.plan()).isEmpty()

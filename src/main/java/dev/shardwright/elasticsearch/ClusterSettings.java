@@ -1,7 +1,8 @@
 package dev.shardwright.elasticsearch;
 
-import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import java.util.Arrays;
+import java.util.List;
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,10 @@ import java.util.regex.Pattern;
  * then that in elasticsearch.yml, then the default.
  *
  * @param allocation by key without that prefix: {@code enable}, {@code disk.watermark.low} and so on
+ * @param temporaryAwareness the awareness attributes in the transient settings
+ * @param persistentAwareness those in the persistent settings, also if the transient ones replace them
  */
-public record ClusterSettings(Map<String, String> allocation) {
+public record ClusterSettings(Map<String, String> allocation, List<String> temporaryAwareness, List<String> persistentAwareness) {
     public static final String PREFIX = "cluster.routing.allocation.";
 
     /**
@@ -37,15 +40,19 @@ public record ClusterSettings(Map<String, String> allocation) {
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,9})?)(b|[kmgtp]b?)");
     private static final String UNITS = "bkmgtp";
 
+    /** Settings whose awareness attributes, if there are any, come from elasticsearch.yml. */
+    public ClusterSettings(Map<String, String> allocation) {
+        this(allocation, List.of(), List.of());
+    }
+
+    /** The awareness attributes that are in force. */
+    public List<String> awareness() {
+        return list(value(Awareness.KEY).orElse(""));
+    }
+
     /** The nodes from which the operator moves all shards away. */
     public Set<String> draining() {
-        Set<String> names = new TreeSet<>();
-        value(DRAIN_KEY).stream()
-                .flatMap(list -> Arrays.stream(list.split(",", -1)))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .forEach(names::add);
-        return names;
+        return new TreeSet<>(list(value(DRAIN_KEY).orElse("")));
     }
 
     /** One setting; empty when it has neither a value nor a default. */
@@ -69,6 +76,11 @@ public record ClusterSettings(Map<String, String> allocation) {
                     ? Optional.empty()
                     : Optional.of(new Watermark.Used(used, bytes));
         });
+    }
+
+    /** The entries of a setting that is a list. */
+    static List<String> list(String text) {
+        return Arrays.stream(text.split(",", -1)).map(String::strip).filter(entry -> !entry.isEmpty()).toList();
     }
 
     private static Optional<Long> bytes(String text) {

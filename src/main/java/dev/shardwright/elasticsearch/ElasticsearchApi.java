@@ -39,6 +39,9 @@ public interface ElasticsearchApi {
     /** Moves all shards away from exactly these nodes. An empty set ends every drain of the operator. */
     Reply<Done> drain(Set<String> nodeNames);
 
+    /** Sets the awareness attributes as a transient setting. An empty list removes it. */
+    Reply<Done> setAwareness(List<String> attributes);
+
     /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
     Reply<Done> excludeFromVoting(String nodeName);
 

@@ -22,6 +22,14 @@ public sealed interface ElasticsearchStep {
         }
     }
 
+    /** Sets the operator's awareness attributes. An empty list removes them. */
+    record SetAwareness(List<String> attributes) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return api.setAwareness(attributes);
+        }
+    }
+
     /** Excludes a master-eligible node from voting. */
     record ExcludeFromVoting(String node) implements ElasticsearchStep {
         @Override

@@ -211,6 +211,14 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                 .acknowledged()));
     }
 
+    @Override
+    public Reply<Done> setAwareness(List<String> attributes) {
+        JsonData names = JsonData.of(attributes.isEmpty() ? JsonValue.NULL : String.join(",", attributes));
+        return client.ask(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+                .putSettings(settings -> settings.transient_(ClusterSettings.PREFIX + Awareness.KEY, names))
+                .acknowledged()));
+    }
+
     /**
      * Elasticsearch stores the exclusion first and then waits for its effect, so the end of that wait is no failure.
      * 7.17 refuses master_timeout here.

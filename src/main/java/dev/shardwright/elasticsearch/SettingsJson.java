@@ -26,7 +26,11 @@ record SettingsJson(
         allocation.putAll(persistent.below(ClusterSettings.PREFIX));
         allocation.putAll(temporary.below(ClusterSettings.PREFIX));
         require(allocation.containsKey("enable"), "the defaults are incomplete"); // it has one in every version
-        return new ClusterSettings(allocation);
+        return new ClusterSettings(allocation, awareness(temporary), awareness(persistent));
+    }
+
+    private static List<String> awareness(FlatSettings section) {
+        return ClusterSettings.list(section.value(ClusterSettings.PREFIX + Awareness.KEY).orElse(""));
     }
 
     /** How much a restore can add to the cluster. */

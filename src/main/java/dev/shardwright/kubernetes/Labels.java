@@ -113,6 +113,9 @@ public final class Labels {
     /** Annotation on a claim: the operator has removed the label {@link #INSTANCE}. It does this only once. */
     public static final String INSTANCE_REMOVED = Names.GROUP + "/instance-label-removed";
 
+    /** On a volume claim, by a user: the operator drains the node, so that the user can delete the claim. */
+    public static final String REPLACE_VOLUME = Names.GROUP + "/replace-volume";
+
     public static final String NAME = "app.kubernetes.io/name";
 
     /** If an object has this label and no owner, Argo CD may treat it as its own and delete it. */

@@ -3,6 +3,8 @@ package dev.shardwright.apiserver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.kibana.Kibana;
@@ -377,12 +379,47 @@ class KubectlPluginTest {
     }
 
     @Test
+    void replaceVolumeDeletesNoClaimThatTheOperatorHasNotDrained() {
+        cluster("es", """
+                conditions:
+                - {type: Stalled, status: "True", reason: NoRoomForShards, message: no other node can take it, lastTransitionTime: "2026-01-01T00:00:00Z"}
+                plan:
+                - {node: es-node-0, intent: Keep, state: Member, message: "ReplaceVolume: no other node can take it"}
+                - {node: es-node-1, intent: Keep, state: Member, message: "Drained: other nodes have all of its data"}
+                """);
+        for (String node : List.of("es-node-0", "es-node-1")) {
+            create("""
+                    apiVersion: v1
+                    kind: PersistentVolumeClaim
+                    metadata: {name: data-%s, labels: {shardwright.dev/cluster: es}}
+                    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                    """.formatted(node));
+        }
+        assertThat(plugin("replace-volume", "es").output()).contains("name a cluster and one of its pods");
+        assertThat(plugin("replace-volume", "es", "es-node-7").output()).contains("es has no node es-node-7");
+
+        Kubectl refused = plugin("replace-volume", "es", "pod/es-node-0");
+        assertThat(refused.output()).contains("es is stalled: no other node can take it");
+        assertThat(refused.exitCode()).isOne();
+        assertThat(claim("es-node-0").getAnnotations()).containsEntry(Labels.REPLACE_VOLUME, "true");
+        assertThat(claim("es-node-0").getDeletionTimestamp()).isNull();
+
+        assertThat(plugin("replace-volume", "es", "es-node-1").output()).contains("Deleted the volume claim data-es-node-1");
+        assertThat(claim("es-node-1").getDeletionTimestamp()).isNotNull();
+    }
+
+    private ObjectMeta claim(String node) {
+        return client.persistentVolumeClaims().inNamespace(namespace).withName("data-" + node).get().getMetadata();
+    }
+
+    @Test
     void kubectlCompletesCommandsAndNames() {
         create(CLUSTER.formatted("es"));
         assertThat(server.plugin(folder, "__complete", "shardwright", "").output())
                 .contains(
                         "\nconnect\topens it",
                         "\nconsole\tshows all clusters",
+                        "\nreplace-volume\tmoves the data",
                         "\nresume\tends the pause",
                         "\nstatus\tall clusters",
                         "\n:4\n");

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
@@ -36,6 +37,8 @@ public final class Answer {
     private final Map<String, IndexInfo> indices = new HashMap<>();
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, NodeDisk> disks = new HashMap<>();
+    private List<String> temporaryAwareness = List.of();
+    private List<String> persistentAwareness = List.of();
     private List<ShardCopy> shards = List.of();
     private Shutdowns shutdowns = new Shutdowns.Unsupported();
     private ClusterHealth.Status health = ClusterHealth.Status.GREEN;
@@ -198,6 +201,17 @@ public final class Answer {
         return this;
     }
 
+    public Answer temporaryAwareness(String... attributes) {
+        temporaryAwareness = List.of(attributes);
+        return setting(Awareness.KEY, String.join(",", attributes));
+    }
+
+    public Answer persistentAwareness(String... attributes) {
+        persistentAwareness = List.of(attributes);
+        settings.putIfAbsent(Awareness.KEY, String.join(",", attributes));
+        return this;
+    }
+
     /** Sets the allocation filter with which the operator drains nodes. */
     public Answer draining(String... names) {
         return setting(ClusterSettings.DRAIN_KEY, String.join(",", names));
@@ -264,7 +278,7 @@ public final class Answer {
                 new Votes(voters, exclusions),
                 counters,
                 detailsAge.map(old -> new Details(
-                        now.minus(old), shards, indices, new ClusterSettings(settings), disks, shutdowns, took))));
+                        now.minus(old), shards, indices, new ClusterSettings(settings, temporaryAwareness, persistentAwareness), disks, shutdowns, took))));
     }
 
     public static boolean isSameShard(ShardCopy one, ShardCopy other) {

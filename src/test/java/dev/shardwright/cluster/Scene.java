@@ -286,6 +286,12 @@ public final class Scene {
         }
     }
 
+    /** Adds a field to the storage of all pools in the desired spec. */
+    public Scene storage(String field) {
+        wantedPools = wantedPools.replace("storage: {", "storage: {" + field + ", ");
+        return this;
+    }
+
     /** Sets the storage size of a pool in the desired spec, and returns the nodes whose claims get this size. */
     public List<String> grown(String pool, String size) {
         wantedPools = wantedPools.replaceAll("(name: " + pool + ",.*size: )1Gi", "$1" + size);

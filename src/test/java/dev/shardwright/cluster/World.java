@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -50,6 +51,7 @@ public final class World {
     private final Map<String, Optional<Secret>> secrets = new HashMap<>();
     private final Map<String, CreationFailure> creationFailures = new HashMap<>();
     private final Map<String, String> zones = new HashMap<>();
+    private final Map<String, VolumeHost> volumeHosts = new HashMap<>();
     private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
     private Optional<SecureSettingsChange> change = Optional.empty();
     private Optional<UpgradeReading> upgrade = Optional.of(Fixtures.read(Fixtures.NOW, Fixtures.upgradeFacts()));
@@ -82,7 +84,7 @@ public final class World {
 
     /** A data pool that is not in the spec. */
     public static NodePool poolNamed(String name) {
-        return new NodePool(name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null), null, null, null);
+        return new NodePool(name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null, null), null, null, null);
     }
 
     /** Adds the StatefulSets of the spec and their revisions. Their controller has observed them. */
@@ -169,6 +171,11 @@ public final class World {
                 .filter(c -> c.getMetadata().getName().equals(Names.claim(node)))
                 .forEach(change);
         return this;
+    }
+
+    /** What is known about the host of a node's volume. */
+    public World volumeHost(String node, VolumeHost host) {
+        return changeClaim(node, claim -> volumeHosts.put(claim.getMetadata().getUid(), host));
     }
 
     /** The zone of a Kubernetes node. */
@@ -279,7 +286,7 @@ public final class World {
                 List.copyOf(configMaps),
                 List.copyOf(revisions),
                 Map.copyOf(secrets),
-                Map.copyOf(zones),
+                Map.copyOf(zones), Map.copyOf(volumeHosts),
                 facts,
                 OptionalInt.empty(),
                 change,

@@ -52,6 +52,7 @@ public final class KubernetesActions {
                         case KubernetesAction.ChangeMetadata(var object, var change) ->
                             patch(object, change.labels(), change.annotations());
                         case KubernetesAction.ReplacePod(var pod, var why) -> replace(pod, why);
+                        case KubernetesAction.ReplaceVolume(var claim, var pod) -> replaceVolume(claim, pod);
                         case KubernetesAction.WithdrawOffer() ->
                             delete(
                                     cluster,
@@ -136,6 +137,12 @@ public final class KubernetesActions {
                 pod.getMetadata().getNamespace(),
                 why);
         return delete(pod);
+    }
+
+    /** If the operator stops between the two, the StatefulSet controller creates the claim for the pod that waits. */
+    private List<ApplyFailure> replaceVolume(PersistentVolumeClaim claim, Pod pod) {
+        List<ApplyFailure> failures = delete(claim);
+        return failures.isEmpty() ? replace(pod, "the host of its volume is gone") : failures;
     }
 
     private List<ApplyFailure> untrack(PersistentVolumeClaim claim) {

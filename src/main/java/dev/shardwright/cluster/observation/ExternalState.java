@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,6 +20,9 @@ public interface ExternalState {
 
     /** The zone of each Kubernetes node; empty if the spec has no zone key. */
     Map<String, String> zones(ElasticCluster cluster);
+
+    /** The host of the volume of each of these claims, by the UID of the claim. */
+    Map<String, VolumeHost> volumeHosts(ElasticCluster cluster, List<PersistentVolumeClaim> claims);
 
     ElasticsearchFacts elasticsearch(ElasticCluster cluster);
 

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  * @param revisions the ControllerRevisions of its pools
  * @param userSecrets the Secrets in the spec, by name; empty if a Secret does not exist
  * @param zones the zone of each Kubernetes node; empty if the spec has no zone key
+ * @param volumeHosts by the UID of a claim, the host of its volume; only for pods without a host, in pools with
+ *     storage.replaceLostVolumeAfter
  * @param elasticsearch the last facts from Elasticsearch
  * @param secureSettings the generation of the secure settings that pods must have; empty if there never were any
  * @param secureSettingsChange the last change of secure settings, if running nodes must reload it
@@ -50,6 +52,7 @@ public record Observation(
         List<ControllerRevision> revisions,
         Map<String, Optional<Secret>> userSecrets,
         Map<String, String> zones,
+        Map<String, VolumeHost> volumeHosts,
         ElasticsearchFacts elasticsearch,
         OptionalInt secureSettings,
         Optional<SecureSettingsChange> secureSettingsChange,
@@ -74,6 +77,7 @@ public record Observation(
                 revisions,
                 userSecrets,
                 zones,
+                volumeHosts,
                 elasticsearch,
                 generation,
                 change,

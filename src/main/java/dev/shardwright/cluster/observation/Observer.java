@@ -57,11 +57,23 @@ public final class Observer {
                 own(ControllerRevision.class, cluster),
                 externalState.userSecrets(cluster),
                 externalState.zones(cluster),
+                externalState.volumeHosts(cluster, mayBeLost(cluster, pods, claims)),
                 externalState.elasticsearch(cluster),
                 OptionalInt.empty(),
                 Optional.empty(),
                 externalState.creationFailures(statefulSets),
                 externalState.upgrade(cluster));
+    }
+
+    /** The bound claims that the spec allows to replace, and whose pods have no host. */
+    private static List<PersistentVolumeClaim> mayBeLost(ElasticCluster cluster, List<Pod> pods, List<PersistentVolumeClaim> claims) {
+        return pods.stream()
+                .filter(pod -> pod.getSpec().getNodeName() == null)
+                .filter(pod -> cluster.getSpec().pool(Labels.pool(pod)).map(pool -> pool.storage().replaceLostVolumeAfter()).isPresent())
+                .map(pod -> Names.claim(pod.getMetadata().getName()))
+                .flatMap(name -> claims.stream().filter(claim -> claim.getMetadata().getName().equals(name)))
+                .filter(claim -> claim.getSpec().getVolumeName() != null && !VolumeClaims.isDeleted(claim))
+                .toList();
     }
 
     /** Whether the StatefulSet of a node was deleted without its pod. The next StatefulSet adopts the pod. */

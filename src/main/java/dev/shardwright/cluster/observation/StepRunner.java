@@ -63,6 +63,10 @@ final class StepRunner {
         return switch (step) {
             case ElasticsearchStep.Drain drain ->
                 drain.nodes().isEmpty() ? "Ending all drains" : "Draining " + new TreeSet<>(drain.nodes());
+            case ElasticsearchStep.SetAwareness awareness ->
+                awareness.attributes().isEmpty()
+                        ? "Allowing copies of a shard on one host"
+                        : "Keeping copies of a shard on different hosts";
             case ElasticsearchStep.ExcludeFromVoting exclusion -> "Excluding from voting: " + exclusion.node();
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
             case ElasticsearchStep.RegisterRestart restart -> "Registering a restart";

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,6 +15,7 @@ public record WatchedExternalState(
         CreationFailures failures,
         UserSecrets secrets,
         KubernetesNodes nodes,
+        VolumeHostWatch volumeHosts,
         ElasticsearchMonitor monitor,
         UpgradeWatch upgrades)
         implements ExternalState {
@@ -31,6 +33,11 @@ public record WatchedExternalState(
     @Override
     public Map<String, String> zones(ElasticCluster cluster) {
         return nodes.zones(cluster);
+    }
+
+    @Override
+    public Map<String, VolumeHost> volumeHosts(ElasticCluster cluster, List<PersistentVolumeClaim> claims) {
+        return volumeHosts.of(cluster, claims);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
+import java.util.ArrayList;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +12,8 @@ import java.util.TreeSet;
 final class DrainPlanner {
     private DrainPlanner() {}
 
-    static List<ElasticsearchStep> steps(PlanContext s, List<NodePlan> plans) {
+    /** The steps for the filter, and those for the awareness that these drains need. */
+    static List<ElasticsearchStep> steps(PlanContext s, List<NodePlan> plans, List<VolumeReplacement> replacements) {
         if (s.facts().isEmpty()) {
             return List.of();
         }
@@ -32,11 +34,19 @@ final class DrainPlanner {
                 wanted.add(plan.node());
             }
         }
+        replacements.stream()
+                .filter(r -> r.phase() == VolumeReplacement.Phase.DRAIN && r.node().holdsShards())
+                .forEach(r -> wanted.add(r.node().name()));
         // Its pod is deleted, but Elasticsearch still lists the node.
         s.facts().orElseThrow().nodes().stream()
                 .map(n -> n.name())
                 .filter(name -> actual.contains(name) && s.node(name).isEmpty())
                 .forEach(wanted::add);
-        return wanted.equals(actual) ? List.of() : List.of(new ElasticsearchStep.Drain(wanted));
+        List<ElasticsearchStep> steps = new ArrayList<>();
+        if (!wanted.equals(actual)) {
+            steps.add(new ElasticsearchStep.Drain(wanted));
+        }
+        steps.addAll(AwarenessPlanner.steps(s, wanted));
+        return steps;
     }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.IndexInfo;
@@ -40,7 +41,7 @@ final class DrainRules {
         List<NodeView> staying = s.nodes().stream()
                 .filter(n -> !n.equals(node) && n.holdsShards() && n.isUp())
                 .filter(n -> !n.is(Remove) || !(s.isDraining(n) || chosen.isDraining(n)))
-                .filter(n -> chosen.stays(n))
+                .filter(n -> chosen.stays(n) && !(n.wantsNewVolume() && s.isDraining(n)))
                 .toList();
         List<ShardCopy> moving = s.shards().all().stream()
                 .filter(c -> c.node()
@@ -53,6 +54,7 @@ final class DrainRules {
 
     /** Every copy must find a node that has no other copy of the shard and that roles and filters allow. */
     private static Optional<String> places(List<ShardCopy> moving, List<NodeView> staying, PlanContext s) {
+        Awareness awareness = AwarenessPlanner.fixed(s);
         for (ShardCopy copy : moving) {
             IndexInfo index = s.details().indices().get(copy.index());
             if (index == null) {
@@ -80,12 +82,28 @@ final class DrainRules {
                         + allowed.size() + " of the remaining nodes can hold a copy: lower index.number_of_replicas"
                         + " or keep more nodes");
             }
-            Optional<String> shardLimitExceeded = shardLimitExceeded(index, allowed.size(), s);
-            if (shardLimitExceeded.isPresent()) {
-                return shardLimitExceeded;
+            Optional<String> limited =
+                    awarenessForbids(awareness, copy, index, allowed, s).or(() -> shardLimitExceeded(index, allowed.size(), s));
+            if (limited.isPresent()) {
+                return limited;
             }
         }
         return Optional.empty();
+    }
+
+    /** Until a drained node has left, its zone counts, and other zones may not take more than their share. */
+    private static Optional<String> awarenessForbids(
+            Awareness awareness, ShardCopy copy, IndexInfo index, List<NodeView> allowed, PlanContext s) {
+        if (awareness.attributes().isEmpty() || (index.autoExpands() && index.replicas() > 1)) {
+            return Optional.empty();
+        }
+        long assigned = 1 + s.shards().others(copy).filter(other -> other.node().isPresent()).count();
+        int places = AwarenessPlanner.places(awareness, index, allowed);
+        return places >= Math.min(assigned, allowed.size())
+                ? Optional.empty()
+                : Optional.of("allocation awareness (" + String.join(", ", awareness.attributes()) + ") allows only " + places + " of the "
+                        + assigned + " copies of " + copy.index() + "[" + copy.shard() + "] on the remaining nodes: keep a data node"
+                        + " with the attributes of " + copy.node().orElseThrow() + ", or lower index.number_of_replicas");
     }
 
     /** Elasticsearch can limit the number of shards per node, for one index or for all. */

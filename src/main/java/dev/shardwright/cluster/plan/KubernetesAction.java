@@ -20,6 +20,9 @@ public sealed interface KubernetesAction {
     /** Deletes exactly this pod (its resourceVersion must match). Its StatefulSet, if any, creates it again. */
     record ReplacePod(Pod pod, String why) implements KubernetesAction {}
 
+    /** Deletes exactly this claim, whose host is gone, and then its pod. The StatefulSet creates both again. */
+    record ReplaceVolume(PersistentVolumeClaim claim, Pod pod) implements KubernetesAction {}
+
     /** Deletes the bootstrap ConfigMap, because the cluster UUID is recorded. */
     record WithdrawOffer() implements KubernetesAction {}
 

@@ -24,11 +24,12 @@ import java.util.stream.Stream;
 final class KubernetesActionPlanner {
     private KubernetesActionPlanner() {}
 
-    static List<KubernetesAction> plan(PlanContext s, List<NodePlan> nodes) {
+    static List<KubernetesAction> plan(PlanContext s, List<NodePlan> nodes, List<VolumeReplacement> replacements) {
         ElasticCluster cluster = s.cluster();
         List<KubernetesAction> actions = new ArrayList<>();
         actions.addAll(withdrawOffer(cluster, s.seen(), s.bootstrap()));
         actions.addAll(mastersThatMissedTheOffer(cluster, s.seen(), s.bootstrap()));
+        actions.addAll(lostVolumes(replacements));
         actions.addAll(restarts(nodes));
         actions.addAll(replaceStuckPods(s, nodes));
         actions.addAll(removalsWithoutStatefulSet(s, nodes));
@@ -73,6 +74,13 @@ final class KubernetesActionPlanner {
                         .isPresent())
                 .<KubernetesAction>map(p -> new KubernetesAction.ReplacePod(
                         p, "it started before cluster.initial_master_nodes was available"))
+                .toList();
+    }
+
+    private static List<KubernetesAction> lostVolumes(List<VolumeReplacement> replacements) {
+        return replacements.stream()
+                .filter(r -> r.phase() == VolumeReplacement.Phase.DELETE)
+                .<KubernetesAction>map(r -> new KubernetesAction.ReplaceVolume(r.node().claim().orElseThrow(), r.node().pod().orElseThrow()))
                 .toList();
     }
 

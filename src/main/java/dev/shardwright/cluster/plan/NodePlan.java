@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import java.util.List;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import java.util.Optional;
@@ -10,8 +11,34 @@ import java.util.Optional;
  * @param view the state of the node, and its intent
  * @param blockedBy the first rule that blocks the next step; empty if none does
  * @param message what the node waits for, or why it fails; empty if there is nothing to report
+ * @param replacement how far the replacement of its volume is; empty if it keeps its volume
  */
-public record NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message) {
+public record NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message, Optional<VolumeReplacement> replacement) {
+    /** The plan for a node that keeps its volume. */
+    public NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message) {
+        this(view, blockedBy, message, Optional.empty());
+    }
+
+    /** With the replacement of its volume, if it is in the list. If its claim is deleted, the message of its restart stays. */
+    NodePlan with(List<VolumeReplacement> replacements) {
+        return replacements.stream()
+                .filter(r -> r.node().name().equals(node()) && !view.losesVolume())
+                .findFirst()
+                .map(r -> new NodePlan(view, blockedBy, r.message(), Optional.of(r)))
+                .orElse(this);
+    }
+
+    /** Whether the node is as the spec requires, and nothing is planned for it. */
+    public boolean isDone() {
+        return intent() == NodePlanStatus.Intent.Keep && state() == NodeCondition.State.Member && replacement.isEmpty();
+    }
+
+    /** Whether the next step depends on the shards and the voting configuration. */
+    boolean needsDetails() {
+        return intent() == NodePlanStatus.Intent.Restart
+                || intent() == NodePlanStatus.Intent.Remove
+                || replacement.filter(r -> r.phase() != VolumeReplacement.Phase.DELAY).isPresent();
+    }
 
     public String node() {
         return view.name();

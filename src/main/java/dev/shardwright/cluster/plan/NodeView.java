@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -114,6 +115,11 @@ public record NodeView(
     /** Whether its volume holds data of the cluster, and is deleted when its pod stops. */
     boolean losesVolume() {
         return claim.filter(DeletedVolumes::holdsData).isPresent();
+    }
+
+    /** Whether a user has requested a new volume for it. */
+    boolean wantsNewVolume() {
+        return claim.flatMap(c -> Labels.annotation(c, Labels.REPLACE_VOLUME)).filter("true"::equals).isPresent();
     }
 
     /** Whether its claim has the annotation that the operator excluded the node from voting. */

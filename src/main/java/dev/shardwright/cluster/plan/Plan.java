@@ -60,9 +60,8 @@ public record Plan(
                 && actions.isEmpty()
                 && elasticsearchSteps.isEmpty()
                 && nodes.stream()
-                        .allMatch(n -> n.intent() == NodePlanStatus.Intent.Keep
-                                && (n.state() == NodeCondition.State.Member
-                                        || (isHibernated() && n.state() == NodeCondition.State.Absent)));
+                        .allMatch(n -> n.isDone()
+                                || (isHibernated() && n.intent() == NodePlanStatus.Intent.Keep && n.state() == NodeCondition.State.Absent));
     }
 
     /** Whether nodes must change, but the operator may change nothing until a user does something, and all nodes run. */
@@ -84,9 +83,7 @@ public record Plan(
         return mayAct()
                 && bootstrap.isOver()
                 && (!elasticsearchSteps.isEmpty()
-                        || nodes.stream()
-                                .anyMatch(n -> n.intent() == NodePlanStatus.Intent.Restart
-                                        || n.intent() == NodePlanStatus.Intent.Remove));
+                        || nodes.stream().anyMatch(NodePlan::needsDetails));
     }
 
     /** The times at which the same observation leads to another plan, because a limit is exceeded; also past ones. */

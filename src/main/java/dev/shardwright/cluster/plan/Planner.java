@@ -56,7 +56,12 @@ public final class Planner {
 
         List<NodeView> inventory = NodeInventory.of(cluster, seen, revisions, now);
         PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, now);
-        List<NodePlan> nodes = NodePlanner.plan(s, ignored(cluster, off));
+        List<VolumeReplacement> replacements = mayAct
+                ? Stream.concat(LostVolumeRule.decide(s).stream(), RequestedVolumeRule.decide(s).stream()).toList()
+                : List.of();
+        List<NodePlan> nodes = NodePlanner.plan(s, ignored(cluster, off)).stream()
+                .map(node -> node.with(replacements))
+                .toList();
         VotePlanner votes = new VotePlanner(s, nodes);
         List<KubernetesAction> actions = new ArrayList<>();
         if (!paused) {
@@ -64,9 +69,9 @@ public final class Planner {
         }
         List<ElasticsearchStep> steps = new ArrayList<>();
         if (mayAct) {
-            actions.addAll(KubernetesActionPlanner.plan(s, nodes));
+            actions.addAll(KubernetesActionPlanner.plan(s, nodes, replacements));
             actions.addAll(MetadataPlanner.plan(s, actions));
-            steps.addAll(DrainPlanner.steps(s, nodes));
+            steps.addAll(DrainPlanner.steps(s, nodes, replacements));
             steps.addAll(votes.steps());
             steps.addAll(ShutdownPlanner.additions(nodes));
         }

@@ -14,6 +14,7 @@ final class ElasticsearchYml {
         TreeMap<String, Object> settings = new TreeMap<>();
         settings.putAll(YmlSettings.flatten(cluster.getSpec().config()));
         settings.putAll(YmlSettings.flatten(pool.config()));
+        HostAttribute.addTo(settings, pool);
         settings.putAll(OwnedSettings.values(cluster, pool));
         return YmlSettings.write(settings);
     }

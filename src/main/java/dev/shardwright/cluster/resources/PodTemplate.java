@@ -164,7 +164,8 @@ final class PodTemplate {
                 .withEnv(
                         field("POD_NAME", "metadata.name"),
                         field("POD_UID", "metadata.uid"),
-                        field("POD_IP", "status.podIP"))
+                        field("POD_IP", "status.podIP"),
+                        field(HostAttribute.VARIABLE, "spec.nodeName"))
                 .addNewPort()
                 .withName("http")
                 .withContainerPort(Names.HTTP_PORT)

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.shardwright.cluster.plan.VolumeReplacement;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodePlanStatus;
@@ -95,6 +96,13 @@ final class StalledCondition {
             NodePlan node = deadlocked.get();
             ConditionReason reason = FOR_PEOPLE_TO_DECIDE.get(node.blockedBy().orElseThrow());
             return condition(report, reason, node.node() + ": " + node.message());
+        }
+        Optional<VolumeReplacement> volume = report.plan().nodes().stream()
+                .flatMap(n -> n.replacement().stream())
+                .filter(r -> r.refusal().isPresent())
+                .findFirst();
+        if (volume.isPresent()) {
+            return condition(report, volume.get().refusal().orElseThrow(), volume.get().node().name() + ": " + volume.get().message());
         }
         List<NodePlan> failing = report.missing().stream()
                 .filter(n -> n.state() == NodeCondition.State.Failing || runsBesideFailingContainer(report, n))

@@ -169,7 +169,7 @@ public final class StatusReport {
                     report, ConditionReason.Hibernated, "spec.hibernate is true: no node runs until it is false");
         }
         List<NodePlan> changing = report.plan().nodes().stream()
-                .filter(n -> n.intent() != NodePlanStatus.Intent.Keep || n.state() != NodeCondition.State.Member)
+                .filter(n -> !n.isDone())
                 .toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
             return report.pollMode() == PollMode.STEADY || !report.wasTrue(ConditionType.Reconciling)

@@ -133,6 +133,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
+    public Reply<Done> setAwareness(List<String> attributes) {
+        return change("setAwareness", () -> {});
+    }
+
+    @Override
     public Reply<Done> drain(Set<String> nodeNames) {
         return change("drain", () -> draining = nodeNames);
     }

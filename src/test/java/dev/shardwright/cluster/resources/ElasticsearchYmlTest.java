@@ -15,6 +15,7 @@ class ElasticsearchYmlTest {
                 "http.port": 9200
                 "network.host": "0.0.0.0"
                 "network.publish_host": "${POD_IP}"
+                "node.attr.k8s_node_name": "${SHARDWRIGHT_HOST}"
                 "node.attr.shardwright_node": "${POD_NAME}"
                 "node.attr.shardwright_pod": "${POD_UID}"
                 "node.name": "${POD_NAME}"

@@ -121,7 +121,7 @@ record SpecEditor(ElasticClusterSpec spec) {
     static NodePool grown(NodePool p, int more) {
         int now = Integer.parseInt(p.storage().size().replace("Gi", ""));
         return NodePoolBuilder.builder(p)
-                .storage(new Storage(now + more + "Gi", p.storage().storageClassName()))
+                .storage(new Storage(now + more + "Gi", p.storage().storageClassName(), p.storage().replaceLostVolumeAfter()))
                 .build();
     }
 

@@ -74,6 +74,6 @@ final class Specs {
     }
 
     static NodePool pool(String name, int replicas, List<NodeRole> roles) {
-        return new NodePool(name, replicas, roles, null, null, new Storage("1Gi", null), Map.of(), Map.of(), null);
+        return new NodePool(name, replicas, roles, null, null, new Storage("1Gi", null, null), Map.of(), Map.of(), null);
     }
 }
