@@ -48,7 +48,7 @@ public final class PlanCommand {
             out.print(new PlanCommand(new PlanOptions(arguments)).output());
             return 0;
         } catch (InvalidInputException e) {
-            err.println("plan: " + e.getMessage());
+            err.println("plan: " + e.getMessage().replaceAll("\\R", " "));
             return INVALID_INPUT;
         }
     }

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 /** The options on a command line: {@code --daily 100GB}, {@code --daily=100GB}, {@code --daily 100 GB}. */
 final class PlanOptions {
     /** A dash and a digit begin a negative number, which is a value. */
-    private static final Pattern OPTION = Pattern.compile("-[^0-9].*");
+    private static final Pattern OPTION = Pattern.compile("(?s)\\p{Pd}[^0-9].*");
+
+    /** Word processors replace two hyphens with such a dash. */
+    private static final Pattern LONG_DASH = Pattern.compile("(?s)[\\p{Pd}&&[^-]].*");
 
     private final Map<PlanOption, String> values = new EnumMap<>(PlanOption.class);
 
@@ -21,13 +24,14 @@ final class PlanOptions {
         while (next < arguments.size()) {
             String[] parts = arguments.get(next++).split("=", 2);
             PlanOption option = PlanOption.find(parts[0])
-                    .orElseThrow(() -> new InvalidInputException("unknown option " + parts[0] + ": see plan --help"));
+                    .orElseThrow(() -> unknown(parts[0]));
             List<String> words = new ArrayList<>(List.of(parts).subList(1, parts.length));
             while (next < arguments.size()
                     && !OPTION.matcher(arguments.get(next)).matches()) {
                 words.add(arguments.get(next++));
             }
-            String value = String.join(" ", words).strip();
+            String typed = String.join(" ", words);
+            String value = (option == PlanOption.Prices ? typed : InvisibleCharacter.withNormalSpaces(typed)).strip();
             if (option.hasValue() == value.isEmpty()) {
                 throw new InvalidInputException(
                         option.hasValue()
@@ -38,6 +42,13 @@ final class PlanOptions {
                 throw new InvalidInputException(option.flag() + " is given twice");
             }
         }
+    }
+
+    private static InvalidInputException unknown(String option) {
+        return new InvalidInputException(
+                LONG_DASH.matcher(option).matches()
+                        ? option + " begins with a long dash: type two hyphens, as in " + PlanOption.Daily.flag()
+                        : InvisibleCharacter.in(option).orElse("unknown option " + option + ": see plan --help"));
     }
 
     boolean has(PlanOption option) {

@@ -194,6 +194,17 @@ class PlanCommandTest {
         assertThat(notes(json(more + rest))).contains(note);
     }
 
+    @Test
+    void optionsCopiedFromADocument() {
+        assertThat(plan(LOGS.replace("100GB", "100\u00A0GB").replace("30d", "30\u202Fdays")))
+                .isEqualTo(plan(LOGS));
+        assertThat(run(LOGS.replace("--node-disk", "\u2013node-disk")).errors())
+                .isEqualTo("plan: \u2013node-disk begins with a long dash: type two hyphens, as in --daily\n");
+        assertThat(run(LOGS.replace("--daily ", "--daily\u00A0")).errors())
+                .startsWith("plan: a no-break space (U+00A0) after '--daily'");
+        assertThat(run(LOGS.replace("100GB", "100\nXB")).errors()).hasLineCount(1);
+    }
+
     @ParameterizedTest
     @EnumSource
     void helpExplainsEveryOption(PlanOption option) {
@@ -231,7 +242,7 @@ class PlanCommandTest {
             'selfManaged: {nodeHours: 1}'                          | unknown field nodeHours, known are nodeHour, masterNodeHour, gbMonth, otherMonth
             'selfManaged: {nodeHour: 1'                            | is not YAML
             'selfManaged: {nodeHour: {EUR: 1}}'                    | selfManaged.nodeHour: this must be a number
-            'selfManaged: 0.5'                                     | selfManaged: this must be a number
+            'selfManaged: 0.5'                                     | selfManaged: this must have the fields nodeHour,
             '0.5'                                                  | prices.yaml
             """)
     void badPricesGetOneClearLine(String content, String message, @TempDir Path folder) throws IOException {
