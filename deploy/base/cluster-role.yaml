@@ -73,7 +73,7 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch]
-  # Its own events, and the events that say why a StatefulSet cannot create pods.
+  # Its own events, and the events that say why pods are not created or volumes are not available.
   - apiGroups: [""]
     resources: [events]
     verbs: [list, watch, create, patch]

@@ -17,6 +17,9 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: shardwright-operator
+      annotations:
+        # Without this, cluster-autoscaler does not remove the host of a pod that has an emptyDir.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: shardwright-operator
       terminationGracePeriodSeconds: 30

@@ -191,10 +191,12 @@ spec:
           annotations:
             summary: 'SnapshotRepository {{ $labels.namespace }}/{{ $labels.name }} is not ready: no snapshots can be taken.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/BackupTooOld.md
+        # A Snapshot, Restore or Migration that has failed stays Stalled, but it has ended. Other reasons still count for it.
         - alert: OperatorStuck
           expr: |-
             max by (kind, namespace, name, reason) (
               shardwright_resource_condition{type="Stalled", status="True", reason!="DataWouldBeLost"}
+              unless on (kind, namespace, name, reason) shardwright_resource_condition{type="Succeeded", status="False"}
             ) == 1
           for: 10m
           labels: {severity: warning}

@@ -4,7 +4,7 @@ Reads the objects of a file in deploy/, which kustomize uses too: {"chart": $, "
 {{- define "shardwright.read" -}}
 {{- $text := .chart.Files.Get (printf "deploy/%s" .file) -}}
 {{- if not $text -}}
-{{- fail (printf "deploy/%s is missing in the chart. In Git, deploy/chart/deploy is a symbolic link, which some tools ignore: use the packaged chart" .file) -}}
+{{- fail (printf "deploy/%s is missing in the chart. In Git, deploy/chart/deploy is a symbolic link, which some tools ignore: use the packaged chart, or with Flux a Kustomization for deploy/manifests: see docs/platforms.md" .file) -}}
 {{- end -}}
 {{- $objects := list -}}
 {{- range splitList "\n---\n" $text -}}

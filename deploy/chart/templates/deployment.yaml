@@ -3,9 +3,7 @@
 {{- $_ := set .spec "replicas" $values.replicaCount }}
 {{- $metadata := .spec.template.metadata }}
 {{- $_ := set $metadata "labels" (mergeOverwrite (dict) $values.podLabels $metadata.labels) }}
-{{- with $values.podAnnotations }}
-{{- $_ := set $metadata "annotations" . }}
-{{- end }}
+{{- $_ := set $metadata "annotations" (mergeOverwrite $metadata.annotations $values.podAnnotations) }}
 
 {{- $pod := .spec.template.spec }}
 {{- $_ := set $pod "serviceAccountName" $values.serviceAccount.name }}

@@ -14,6 +14,13 @@
 {{- if .Values.permissions.drillClusters }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "drill-clusters/cluster-role.yaml") }}
 {{- end }}
+{{- if .Values.permissions.lostVolumes }}
+{{- include "shardwright.roles" (dict "chart" $ "file" "lost-volumes/claims/cluster-role.yaml") }}
+{{- include "shardwright.roles" (dict "chart" $ "file" "lost-volumes/hosts/cluster-role.yaml" "nodes" true) }}
+{{- end }}
+{{- if .Values.permissions.adoptOrphans }}
+{{- include "shardwright.roles" (dict "chart" $ "file" "adopt-orphans/cluster-role.yaml") }}
+{{- end }}
 {{- if .Values.permissions.secureSettingsReload }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "secure-settings-reload/component/cluster-role.yaml") }}
 {{- end }}

@@ -48,7 +48,12 @@ if is(result, "True") then
   return health("Healthy", result)
 end
 
--- These end when another resource is ready.
+-- Only Stalled is a failure, as for Flux and Helm.
+if is("Stalled", "False") then
+  return health("Progressing", result)
+end
+
+-- Without the condition Stalled, the reason decides. These end when another resource is ready.
 local waiting = {
   ClusterMissing = true,
   ClusterNotFormed = true,

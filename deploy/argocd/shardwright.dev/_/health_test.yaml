@@ -24,7 +24,7 @@ tests:
     message: "the operator has not read the resource yet"
   inputPath: testdata/cluster_corrected.yaml
 - healthStatus:
-    status: Degraded
+    status: Progressing
     message: "HealthRed: primary shards are missing"
   inputPath: testdata/cluster_red.yaml
 - healthStatus:
@@ -71,3 +71,63 @@ tests:
     status: Healthy
     message: "RolledBack: the application uses the source"
   inputPath: testdata/migration_rolled_back.yaml
+- healthStatus:
+    status: Degraded
+    message: "Rejected: StatefulSet logs-node: exceeded quota"
+  inputPath: testdata/cluster_stalled_in_a_change.yaml
+- healthStatus:
+    status: Healthy
+    message: "Available: open https://logs-kibana-http.default.svc:5601"
+  inputPath: testdata/kibana_ready.yaml
+- healthStatus:
+    status: Progressing
+    message: "Starting: 0 of 1 pods answer requests"
+  inputPath: testdata/kibana_starting.yaml
+- healthStatus:
+    status: Degraded
+    message: "InvalidSpec: spec.config: server.port is set by the operator"
+  inputPath: testdata/kibana_stalled.yaml
+- healthStatus:
+    status: Healthy
+    message: "Scheduled: the next run is due at 2026-12-02T02:00:00Z"
+  inputPath: testdata/schedule_ready.yaml
+- healthStatus:
+    status: Progressing
+    message: "RepositoryMissing: SnapshotRepository backups does not exist"
+  inputPath: testdata/schedule_waiting.yaml
+- healthStatus:
+    status: Degraded
+    message: "InvalidSchedule: spec.schedule is not valid"
+  inputPath: testdata/schedule_invalid.yaml
+- healthStatus:
+    status: Healthy
+    message: "Managing: the rules are applied; no change is planned"
+  inputPath: testdata/lifecycle_managing.yaml
+- healthStatus:
+    status: Progressing
+    message: "ClusterNotFormed: the ElasticCluster logs has not formed yet"
+  inputPath: testdata/lifecycle_waiting.yaml
+- healthStatus:
+    status: Degraded
+    message: "DeletionBlocked: these indices are not deleted: logs-1"
+  inputPath: testdata/lifecycle_blocked.yaml
+- healthStatus:
+    status: Progressing
+    message: "Running: Elasticsearch is taking the snapshot"
+  inputPath: testdata/snapshot_running.yaml
+- healthStatus:
+    status: Healthy
+    message: "Completed: the snapshot is complete"
+  inputPath: testdata/snapshot_succeeded.yaml
+- healthStatus:
+    status: Degraded
+    message: "IndexMissing: the index logs does not exist"
+  inputPath: testdata/snapshot_failed.yaml
+- healthStatus:
+    status: Progressing
+    message: "Snapshotting: taking a snapshot of the source"
+  inputPath: testdata/migration_running.yaml
+- healthStatus:
+    status: Degraded
+    message: "SourceChanges: the source was written to although writes were blocked"
+  inputPath: testdata/migration_failed.yaml

@@ -11,3 +11,5 @@ spec:
     replicas: 3
     roles: [master, data]
     storage: {size: 10Gi}
+status:
+  observedGeneration: -1

@@ -23,3 +23,9 @@ status:
     message: "the first copy is complete: set cutover.move: Proceed"
     observedGeneration: 1
     lastTransitionTime: "2026-12-01T10:00:00Z"
+  - type: Reconciling
+    status: "True"
+    reason: Waiting
+    message: "the first copy is complete: set cutover.move: Proceed"
+    observedGeneration: 1
+    lastTransitionTime: "2026-12-01T10:00:00Z"

@@ -16,3 +16,9 @@ status:
     message: the storage service does not accept the credentials
     observedGeneration: 1
     lastTransitionTime: "2026-12-01T10:00:00Z"
+  - type: Stalled
+    status: "True"
+    reason: WrongKey
+    message: "the storage service does not accept the credentials"
+    observedGeneration: 1
+    lastTransitionTime: "2026-12-01T10:00:00Z"

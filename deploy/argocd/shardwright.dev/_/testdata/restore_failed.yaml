@@ -15,3 +15,9 @@ status:
     message: "logs has 999 documents, expected 1000"
     observedGeneration: 1
     lastTransitionTime: "2026-12-01T10:00:00Z"
+  - type: Stalled
+    status: "True"
+    reason: CountMismatch
+    message: "logs has 999 documents, expected 1000"
+    observedGeneration: 1
+    lastTransitionTime: "2026-12-01T10:00:00Z"

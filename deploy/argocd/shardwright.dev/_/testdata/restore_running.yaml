@@ -15,3 +15,9 @@ status:
     message: Elasticsearch is restoring the shards
     observedGeneration: 1
     lastTransitionTime: "2026-12-01T10:00:00Z"
+  - type: Reconciling
+    status: "True"
+    reason: Restoring
+    message: "Elasticsearch is restoring the shards"
+    observedGeneration: 1
+    lastTransitionTime: "2026-12-01T10:00:00Z"

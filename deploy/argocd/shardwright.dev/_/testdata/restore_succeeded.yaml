@@ -7,7 +7,7 @@ metadata:
 spec:
   snapshotRef: {name: before-the-release}
 status:
-  observedGeneration: 1
+  observedGeneration: 2
   conditions:
   - type: Succeeded
     status: "True"

@@ -7,11 +7,15 @@ public final class ApiErrors {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
+    private static final String ADOPTION = "the API server lets the operator adopt an object only if it may delete it."
+            + " To allow this: kubectl apply -k deploy/adopt-orphans (for an operator of one namespace:"
+            + " deploy/namespaced/adopt-orphans; with Helm: permissions.adoptOrphans)";
+
     private ApiErrors() {}
 
     public static ApplyFailure failure(String object, KubernetesClientException e) {
         ApplyFailure.Kind kind = Rejection.is(e) ? ApplyFailure.Kind.Rejected : ApplyFailure.Kind.Transient;
-        return new ApplyFailure(kind, object, object + ": " + Rejection.message(e));
+        return new ApplyFailure(kind, object, object + ": " + (Rejection.isOfAdoption(e) ? ADOPTION : Rejection.message(e)));
     }
 
     public static boolean isNotFound(KubernetesClientException e) {

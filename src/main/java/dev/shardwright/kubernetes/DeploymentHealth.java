@@ -1,5 +1,7 @@
 package dev.shardwright.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.api.ConditionType;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -16,7 +18,22 @@ public final class DeploymentHealth {
     public static final Set<String> WAITS_FOR_ANOTHER = Set.of(
             "ClusterMissing", "ClusterNotFormed", "InUse", "RepositoryMissing", "RepositoryNotReady", "UnknownClient");
 
+    private static final String OBSERVED = "observedGeneration";
+    private static final int NEVER = -1;
+
     private DeploymentHealth() {}
+
+    /**
+     * The status that the API server gives to a resource without one. For kstatus, a resource without a status is healthy,
+     * and this one is in progress. The operator reads it as no status.
+     */
+    public static JsonNode defaultStatus() {
+        return JsonNodeFactory.instance.objectNode().put(OBSERVED, NEVER);
+    }
+
+    static boolean isDefaultStatus(JsonNode status) {
+        return status.size() == 1 && status.path(OBSERVED).asLong() == NEVER;
+    }
 
     /** For a kind whose result is Ready: this condition, the others, and Stalled if a user must correct something. */
     public static List<Condition> withStalled(Condition ready, Condition... others) {

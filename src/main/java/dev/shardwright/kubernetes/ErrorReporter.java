@@ -104,7 +104,7 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         if (others.size() == before.size()) {
             return Optional.empty();
         }
-        write(resource, context, others);
+        write(resource, context, others, false);
         return Optional.of(UpdateControl.<R>noUpdate().rescheduleAfter(SHORTEST));
     }
 
@@ -179,8 +179,9 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
                 .isEmpty()) {
             replace(after, Conditions.of(resource, now, result, "Unknown", reason, message));
         }
-        if (!after.equals(before)) {
-            write(resource, context, after);
+        List<Condition> ordered = DeploymentHealth.stalledFirst(after);
+        if (!ordered.equals(before)) {
+            write(resource, context, ordered, type == ConditionType.Stalled);
         }
     }
 
@@ -190,13 +191,17 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         conditions.sort((one, other) -> one.getType().compareTo(other.getType()));
     }
 
-    private void write(R resource, Context<R> context, List<Condition> after) {
+    /** @param isResult whether this is the result for the current spec. Flux and Helm read no status of another one */
+    private void write(R resource, Context<R> context, List<Condition> after, boolean isResult) {
         if (isStatusUnreadable(resource)) {
             return;
         }
         ObjectNode status = json.convertValue(
                 Optional.<Object>ofNullable(resource.getStatus()).orElse(Map.of()), ObjectNode.class);
         status.set("conditions", json.convertValue(after, ArrayNode.class));
+        if (isResult) {
+            status.put("observedGeneration", resource.getMetadata().getGeneration());
+        }
         try {
             statuses.write(resource, json.convertValue(status, statusType), context);
         } catch (KubernetesClientException e) {

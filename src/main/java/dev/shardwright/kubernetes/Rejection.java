@@ -20,7 +20,15 @@ public final class Rejection {
             "failed to create typed patch object",
             "unable to convert unstructured object");
 
+    /** Of the admission plugin OwnerReferencesPermissionEnforcement, which OpenShift has. */
+    private static final String OWNER_NEEDS_DELETE = "cannot set an ownerRef on a resource you can't delete";
+
     private Rejection() {}
+
+    /** Whether the operator may not become the owner of an existing object, because it may not delete it. */
+    static boolean isOfAdoption(KubernetesClientException e) {
+        return e.getCode() == FORBIDDEN && message(e).contains(OWNER_NEEDS_DELETE);
+    }
 
     /** Whether the same request will be refused again until a user changes something. */
     public static boolean is(KubernetesClientException e) {

@@ -39,7 +39,9 @@ final class ResourceDeserializer extends JsonDeserializer<CustomResource<?, ?>> 
             resource.setMetadata(context.readTreeAsValue(metadata, ObjectMeta.class));
         }
         resource.setSpec(read(json.get("spec"), "spec", parts.containedType(0), context, unreadable));
-        resource.setStatus(read(json.get("status"), "status", parts.containedType(1), context, unreadable));
+        if (!DeploymentHealth.isDefaultStatus(json.path("status"))) {
+            resource.setStatus(read(json.get("status"), "status", parts.containedType(1), context, unreadable));
+        }
         Unreadable.mark(resource, unreadable);
         return resource;
     }

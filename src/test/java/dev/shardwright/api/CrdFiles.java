@@ -16,6 +16,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.DeploymentHealth;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -196,7 +197,7 @@ final class CrdFiles {
 
     private static SchemaEditor finish(SchemaEditor schema) {
         conditions(schema, "status.conditions");
-        return schema.required("", "spec");
+        return schema.required("", "spec").defaultValue("status", DeploymentHealth.defaultStatus());
     }
 
     /**
@@ -227,11 +228,14 @@ final class CrdFiles {
 
     private static ObjectNode crd(Class<? extends CustomResource<?, ?>> type, Finish finish) {
         ObjectNode crd = generate(type);
-        // When a CRD is deleted, the API server deletes all its resources. Helm and Argo CD must keep it.
+        // When a CRD is deleted, the API server deletes all its resources. No deployment tool may delete it.
         ((ObjectNode) crd.get("metadata"))
                 .putObject("annotations")
                 .put("helm.sh/resource-policy", "keep")
-                .put("argocd.argoproj.io/sync-options", "Delete=false,Prune=false");
+                .put("argocd.argoproj.io/sync-options", "Delete=false,Prune=false")
+                .put("kustomize.toolkit.fluxcd.io/prune", "disabled")
+                .put("kapp.k14s.io/delete-strategy", "orphan")
+                .put("client.lifecycle.config.k8s.io/deletion", "detach");
         ObjectNode version = (ObjectNode) crd.at("/spec/versions/0");
         SchemaEditor schema = new SchemaEditor((ObjectNode) version.at("/schema/openAPIV3Schema"));
         schema.describe("", description(type))

@@ -49,6 +49,11 @@ final class SchemaEditor {
         return this;
     }
 
+    SchemaEditor defaultValue(String path, JsonNode value) {
+        at(path).set("default", value);
+        return this;
+    }
+
     SchemaEditor maxProperties(String path, int count) {
         at(path).put("maxProperties", count);
         return this;

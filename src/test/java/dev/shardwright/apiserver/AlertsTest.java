@@ -221,6 +221,26 @@ class AlertsTest {
                         .collect(toCollection(TreeSet::new)));
     }
 
+    @Test
+    void aFailedOneTimeResourceIsNotStuck() throws IOException, InterruptedException {
+        Map<String, String> failed = new TreeMap<>(HEALTHY);
+        for (String kind : List.of("Snapshot", "Restore", "Migration")) {
+            failed.put(condition(kind, "Succeeded", "False", "IndexMissing"), "1x600");
+            failed.put(condition(kind, "Stalled", "True", "IndexMissing"), "1x600");
+        }
+        expect(test("failed", failed), 60, List.of());
+        // These have not ended: one still runs, and the API server refuses a request for the deletion of the other.
+        for (String[] result : List.of(new String[] {"Unknown", "Rejected"}, new String[] {"False", "CountMismatch"})) {
+            fault(
+                    11,
+                    "OperatorStuck warning",
+                    Map.of(
+                            condition("Restore", "Succeeded", result[0], result[1]), "1x60",
+                            condition("Restore", "Stalled", "True", "Rejected"), "1x60"));
+        }
+        run();
+    }
+
     /**
      * Restarts twenty nodes one after the other, one every four minutes. This is the worst case: Prometheus never
      * scrapes at a time when all shards are assigned.

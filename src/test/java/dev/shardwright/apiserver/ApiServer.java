@@ -80,6 +80,8 @@ public final class ApiServer {
                 .withOfflineMode(true)
                 .withApiServerVersion(VERSION)
                 .withApiServerFlags(List.of(
+                        // As on OpenShift: setting an owner reference needs permissions.
+                        "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
                         "--audit-policy-file=" + policy,
                         "--audit-log-path=" + log,
                         // In megabytes. A mark is a position in the file, so the log must not be rotated.
@@ -111,7 +113,12 @@ public final class ApiServer {
 
     /** A client with the rights that our manifests grant to a service account. The caller closes it. */
     public KubernetesClient clientAs(String namespace, String serviceAccount) {
-        return build(serviceAccount + "/" + namespace, user(namespace, serviceAccount));
+        return clientAs(namespace, serviceAccount, serviceAccount + "/" + namespace);
+    }
+
+    /** The same with another user agent. */
+    KubernetesClient clientAs(String namespace, String serviceAccount, String userAgent) {
+        return build(userAgent, user(namespace, serviceAccount));
     }
 
     /** A client that deserializes resources as the operator's client does. All clients share Jackson's type caches. */

@@ -52,6 +52,7 @@ class CrdValidationTest {
     static Stream<Create> accepted() {
         return Stream.of(
                 new Create("the smallest cluster", ""),
+                new Create("no storage class", pool("storage: {size: 1Gi, storageClassName: \"\"}")),
                 new Create("version 7.17", "version: 7.17.29"),
                 new Create("version 9", "version: 9.2.0"),
                 new Create("voting_only beside master", """
@@ -262,7 +263,7 @@ class CrdValidationTest {
                         "heap must be below the memory limit, which is 2Gi by default"),
                 refusal("heap in Java's notation", """
                         nodePools:
-                        - {name: all, replicas: 1, roles: [master, data], heap: 1g, storage: {size: 1Gi}}
+                        - {name: all, replicas: 1, roles: [master, data], heap: 1gb, storage: {size: 1Gi}}
                         """, "heap must be a positive quantity, for example 1Gi or 400Mi"),
                 refusal("memory that is no quantity", """
                         nodePools:
@@ -379,6 +380,7 @@ class CrdValidationTest {
     static Stream<Change> acceptedChanges() {
         return Stream.of(
                 new Change("any version while none runs", null, "version: 9.0.0", "version: 8.1.0"),
+                new Change("smaller storage, to take back a resize", null, "", pool("storage: {size: 900Mi}")),
                 new Change("patch upgrade", "8.19.4", "version: 8.19.4", "version: 8.19.21"),
                 new Change("minor upgrade, numbers compared as numbers", "8.9.2", "version: 8.9.2", "version: 8.10.0"),
                 new Change("7.17 to 8", "7.17.29", "version: 7.17.29", "version: 8.19.21"),
@@ -437,10 +439,6 @@ class CrdValidationTest {
                         new Change(
                                 "jump while an upgrade is on its way", "7.17.29", "version: 8.19.21", "version: 9.2.0"),
                         "spec.version cannot be upgraded from 7.17.29 to 9.2.0 directly: upgrade to 8.19 first"),
-                refusal(
-                        new Change("storage shrink", null, "", pool("storage: {size: 900Mi}")),
-                        "storage.size cannot shrink from 1Gi to 900Mi: volumes only grow; add a pool with smaller volumes and"
-                                + " remove this one"),
                 refusal(
                         new Change(
                                 "storage class added", null, "", pool("storage: {size: 1Gi, storageClassName: fast}")),

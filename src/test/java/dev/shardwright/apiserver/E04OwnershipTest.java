@@ -40,6 +40,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Controllers(ElasticCluster.class)
 class E04OwnershipTest extends OperatorTest {
     private static final String EDITOR = "editor";
+    private static final String OPERATOR = "shardwright-operator";
+
+    /** The operator has only the rights of its manifests: the API server checks them when an owner changes. */
+    @Override
+    @BeforeEach
+    void start() {
+        namespace = server.newNamespace();
+        grant("deploy/namespaced", "list", ElasticCluster.class);
+        startOperator();
+    }
+
+    @Override
+    KubernetesClient operatorClient() {
+        return server.clientAs(namespace, OPERATOR, AGENT + "/" + namespace);
+    }
+
+    private void grant(String manifests, String verb, Class<? extends HasMetadata> kind) {
+        Kubectl result = server.kubectl("apply", "-n", namespace, "-k", manifests);
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        server.awaitRight(ApiServer.user(namespace, OPERATOR), verb, kind, namespace);
+    }
 
     @Test
     @DisplayName("E4 a user who can write ConfigMaps cannot inject pod templates or scripts")
@@ -234,6 +256,13 @@ class E04OwnershipTest extends OperatorTest {
         Map<String, Long> generations = generations();
         change(live("es"), m -> m.setAnnotations(Map.of(Labels.ADOPT_ORPHANS, "true")));
         touch(secret("es-ca"), 1); // otherwise the next reconcile starts only after a minute
+        patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getReason())
+                .isEqualTo("Rejected"));
+        assertThat(condition("es", "Stalled").getMessage()).contains("kubectl apply -k deploy/adopt-orphans");
+        assertThat(contents()).isEqualTo(contents);
+
+        grant("deploy/namespaced/adopt-orphans", "delete", Secret.class);
+        touch(secret("es-ca"), 2);
         String uid = live("es").getMetadata().getUid();
         patiently().untilAsserted(() -> assertThat(children("es"))
                 .hasSize(left.size())

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart in {@code deploy/chart} with the real Helm 3 and 4. */
@@ -40,7 +41,7 @@ class HelmChartTest {
             crds: {create: false}
             serviceAccount: {create: true, name: account-1, annotations: {account: annotation-1}}
             rbac: {create: true}
-            permissions: {zones: true, drillClusters: true, secureSettingsReload: true}
+            permissions: {zones: true, drillClusters: true, lostVolumes: true, adoptOrphans: true, secureSettingsReload: true}
             admissionPolicy: {enabled: true}
             extraEnv: [{name: CONTAINER_REGISTRY, value: registry-1}, {name: JSON_LOGS, value: logs-1}]
             resources: {limits: {memory: 777Mi}}
@@ -107,6 +108,67 @@ class HelmChartTest {
             object.path("subjects").forEach(subject -> ((ObjectNode) subject).remove("namespace"));
         });
         assertThat(actual).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lostVolumes, deploy/lost-volumes", "adoptOrphans, deploy/adopt-orphans"})
+    void anAdditionalPermissionIsTheSameAsWithKustomize(String value, String manifests) throws IOException {
+        Map<String, JsonNode> actual =
+                objects(template(4, "--set=permissions." + value + "=true", "--namespace=shardwright-system"));
+        actual.keySet()
+                .removeAll(objects(server.kubectl("kustomize", "deploy/manifests").output())
+                        .keySet());
+        actual.values().forEach(object -> ((ObjectNode) object.get("metadata")).remove("labels"));
+        assertThat(actual)
+                .isNotEmpty()
+                .isEqualTo(objects(server.kubectl("kustomize", manifests).output()));
+    }
+
+    @Test
+    void anOperatorOfOneNamespaceCanOnlyReadOutsideOfIt() throws IOException {
+        Map<String, JsonNode> objects = objects(
+                template(4, "--values=" + Files.writeString(folder.resolve("all.yaml"), ALL_VALUES), "-n", "team-a"));
+        assertThat(objects)
+                .containsKeys(
+                        "Role/shardwright-lost-volumes",
+                        "Role/shardwright-adopt-orphans",
+                        "ClusterRoleBinding/shardwright-lost-volumes-hosts-team-a");
+        assertThat(objects.values().stream()
+                        .filter(object -> object.get("kind").asText().equals("ClusterRole"))
+                        .flatMap(role -> role.findValues("verbs").stream())
+                        .flatMap(HelmChartTest::texts))
+                .containsOnly("get", "list", "watch");
+    }
+
+    @Test
+    void clusterAutoscalerMayEvictTheOperator() throws IOException {
+        JsonNode pod = objects(template(4, "--set=podAnnotations.team=search"))
+                .get("Deployment/shardwright-operator")
+                .at("/spec/template");
+        JsonNode annotations = pod.at("/metadata/annotations");
+        assertThat(annotations.path("team").asText()).isEqualTo("search");
+        assertThat(annotations
+                        .path("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes")
+                        .asText())
+                .isEqualTo(pod.at("/spec/volumes")
+                        .valueStream()
+                        .filter(volume -> volume.has("emptyDir"))
+                        .map(volume -> volume.get("name").asText())
+                        .collect(joining(",")));
+    }
+
+    /** Flux leaves symbolic links out of a GitRepository. */
+    @Test
+    void withoutTheLinkTheChartSaysWhatToUse() throws IOException {
+        Path copy = folder.resolve("without-link");
+        try (Stream<Path> files = Files.walk(SOURCE)) {
+            for (Path file : files.filter(f -> !Files.isSymbolicLink(f)).toList()) {
+                Files.copy(file, copy.resolve(SOURCE.relativize(file)));
+            }
+        }
+        Kubectl refused = helm(4, "template", copy.toString());
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output()).contains("symbolic link", "with Flux a Kustomization for deploy/manifests");
     }
 
     @Test

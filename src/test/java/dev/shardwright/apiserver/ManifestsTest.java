@@ -2,10 +2,15 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.resources.ChildObject;
 import dev.shardwright.cluster.resources.ChildObjects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -179,12 +184,59 @@ class ManifestsTest {
                 .contains("shardwright-fleet.json: |", "shardwright-cluster.json: |");
     }
 
+    /** Metric relabeling does not apply to up and scrape_*: these series differ only if their targets do. */
+    @Test
+    void eachMetricsPathIsATargetOfItsOwn() throws IOException {
+        JsonNode endpoints = new YAMLMapper()
+                .readTree(Files.readString(Path.of("deploy/monitoring/pod-monitor.yaml")))
+                .at("/spec/podMetricsEndpoints");
+        assertThat(endpoints.findValuesAsText("path")).hasSize(2).doesNotHaveDuplicates();
+        assertThat(endpoints).allSatisfy(endpoint -> {
+            assertThat(endpoint.at("/relabelings/0/sourceLabels/0").asText()).isEqualTo("__metrics_path__");
+            assertThat(endpoint.at("/relabelings/0/targetLabel").asText())
+                    .as("other series do not get the label")
+                    .matches(endpoint.at("/metricRelabelings/0/regex").asText());
+        });
+    }
+
+    /** The commands of docs/security.md. */
+    @Test
+    void anOperatorOfOneNamespaceDeletesClaimsOnlyThere() {
+        String own = server.newNamespace();
+        String user = ApiServer.user(own, SERVICE_ACCOUNT);
+        try {
+            succeed("apply -n " + own + " -k deploy/namespaced/lost-volumes");
+            succeed("apply -k deploy/lost-volumes/hosts");
+            succeed("create clusterrolebinding " + own + " --clusterrole=shardwright-lost-volumes-hosts"
+                    + " --serviceaccount=" + own + ":" + SERVICE_ACCOUNT);
+            server.awaitRight(user, "delete", PersistentVolumeClaim.class, own);
+            server.awaitRight(user, "get", PersistentVolume.class, "");
+            server.awaitRight(user, "get", Node.class, "");
+            server.awaitRight(user, "list", Node.class, "");
+            assertThat(server.kubectl("auth", "can-i", "delete", "pvc", "-n", "default", "--as=" + user)
+                            .output())
+                    .startsWith("no");
+        } finally {
+            succeed("delete --ignore-not-found clusterrolebinding " + own);
+            succeed("delete --ignore-not-found -k deploy/lost-volumes/hosts");
+        }
+    }
+
+    private static void succeed(String arguments) {
+        Kubectl result = server.kubectl(arguments.split(" ", -1));
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
+
     /**
      * These manifests only add rights and do not change the Deployment, so each can be applied and deleted separately.
      */
     @ParameterizedTest
     @CsvSource({
         "deploy/zones, nodes",
+        "deploy/adopt-orphans, secrets",
+        "deploy/namespaced/adopt-orphans, secrets",
+        "deploy/lost-volumes, persistentvolumeclaims",
+        "deploy/namespaced/lost-volumes, persistentvolumeclaims",
         "deploy/drill-clusters, elasticclusters",
         "deploy/namespaced/drill-clusters, elasticclusters"
     })

@@ -3,14 +3,18 @@ package dev.shardwright.argocd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.kubernetes.DeploymentHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,10 +48,72 @@ class ArgoCdTest {
                 .isEqualTo(test.get("healthStatus"));
     }
 
+    /** Flux and Helm have no state for a resource that is suspended on purpose. It must not be a failure there. */
+    @ParameterizedTest
+    @MethodSource("resources")
+    void fluxAndHelmJudgeAsArgoCdDoes(Path file) throws Exception {
+        JsonNode resource = read(file);
+        String health = ArgoCdScript.run(Files.readString(SCRIPTS.resolve("_/health.lua")), resource)
+                .get("status")
+                .asText();
+        Map<String, List<Kstatus>> same = Map.of(
+                "Healthy", List.of(Kstatus.Current),
+                "Progressing", List.of(Kstatus.InProgress),
+                "Degraded", List.of(Kstatus.Failed),
+                "Suspended", List.of(Kstatus.Current, Kstatus.InProgress));
+        assertThat(Kstatus.of(resource)).as("%s is %s in Argo CD", file, health).isIn(same.get(health));
+    }
+
+    static List<Path> resources() throws IOException {
+        try (Stream<Path> files = Files.list(SCRIPTS.resolve("_/testdata"))) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void everyKindHasAHealthyAProgressingAndAFailedResource() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (JsonNode test : healthTests().toList()) {
+            JsonNode resource =
+                    read(SCRIPTS.resolve("_").resolve(test.get("inputPath").asText()));
+            found.add(resource.get("kind").asText() + " " + Kstatus.of(resource));
+        }
+        try (Stream<Path> files = Files.list(Path.of("deploy/crds"))) {
+            assertThat(files.filter(file -> !file.endsWith("kustomization.yaml")))
+                    .isNotEmpty()
+                    .allSatisfy(file -> {
+                        String kind = read(file).at("/spec/names/kind").asText();
+                        assertThat(found).contains(kind + " Current", kind + " InProgress", kind + " Failed");
+                    });
+        }
+    }
+
+    @Test
+    void theScriptAndTheOperatorWaitForTheSameReasons() throws IOException {
+        assertThat(Pattern.compile("(\\w+) = true")
+                        .matcher(Files.readString(SCRIPTS.resolve("_/health.lua")))
+                        .results()
+                        .map(match -> match.group(1)))
+                .containsExactlyInAnyOrderElementsOf(DeploymentHealth.WAITS_FOR_ANOTHER);
+    }
+
+    /** Earlier versions of the operator wrote only the result for these kinds. */
+    @ParameterizedTest
+    @CsvSource({"repository_wrong_key, Degraded", "restore_failed, Degraded", "restore_running, Progressing"})
+    void aStatusWithOnlyTheResultHasTheSameHealth(String name, String health) throws Exception {
+        JsonNode resource = read(SCRIPTS.resolve("_/testdata/" + name + ".yaml"));
+        ((ArrayNode) resource.at("/status/conditions"))
+                .removeIf(c -> c.get("type").asText().matches("Stalled|Reconciling"));
+        assertThat(ArgoCdScript.run(Files.readString(SCRIPTS.resolve("_/health.lua")), resource)
+                        .get("status")
+                        .asText())
+                .isEqualTo(health);
+    }
+
     /** A reason that is renamed must be renamed here too. */
     @Test
     void theReasonsExist() throws IOException {
-        List<String> reasons = Stream.of(ConditionReason.values(), SnapshotReason.values(), KibanaReason.values())
+        List<String> reasons = Stream.of(ConditionReason.values(), SnapshotReason.values(), KibanaReason.values(), LifecycleReason.values())
                 .flatMap(Arrays::stream)
                 .map(Enum::name)
                 .toList();

@@ -57,6 +57,17 @@ class ClientJsonTest {
         return "{\"kind\":\"Restore\",\"metadata\":{\"name\":\"r\",\"generation\":3},\"spec\":%s}".formatted(spec);
     }
 
+    @ParameterizedTest
+    @FieldSource("KINDS")
+    void theDefaultStatusAsNoStatus(Class<? extends CustomResource<?, ?>> kind) {
+        String resource = "{\"metadata\":{\"name\":\"r\"},\"status\":{\"observedGeneration\":%s}}";
+        assertThat(json.unmarshal(resource.formatted("-1"), kind).getStatus()).isNull();
+        assertThat(json.unmarshal(resource.formatted("1"), kind).getStatus()).isNotNull();
+        assertThat(json.unmarshal(resource.formatted("-1,\"conditions\":[]"), kind)
+                        .getStatus())
+                .isNotNull();
+    }
+
     @Test
     @DisplayName("E1 a valid resource, and reports no unreadable parts")
     void everything() {
