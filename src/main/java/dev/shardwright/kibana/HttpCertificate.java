@@ -5,11 +5,13 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.LeafCheck;
 import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.security.HttpCertificateCopy;
 import dev.shardwright.cluster.security.SecretData;
 import dev.shardwright.cluster.security.StoredCertificate;
 import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.KibanaNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.net.URI;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The certificate of Kibana's HTTP port: issued by an authority of its own, or copied from the Secret of a user.
@@ -52,10 +53,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                 .flatMap(pem -> SecretData.text(authority, KEY).flatMap(key -> checks.authority(pem, key)))
                 .filter(known -> !checks.expiresSoon(known, now))
                 .orElseGet(() -> CertificateAuthority.create(service, now, LIFETIME_OF_AUTHORITY));
-        Map<Boolean, List<String>> names =
-                names(view.kibana()).stream().collect(Collectors.partitioningBy(LeafRequest::isName));
-        StoredCertificate leaf =
-                stored.issuedBy(issuer, issuer.certificatePem(), LeafRequest.of(service, names.get(true)), checks, now);
+        StoredCertificate leaf = leaf(view.kibana(), ClusterDomain.current(), stored, issuer, checks, now);
         return new HttpCertificate(
                 List.of(
                         SecretData.of(
@@ -64,7 +62,8 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                                 Map.of(CERTIFICATE, issuer.certificatePem(), KEY, issuer.privateKeyPem())),
                         leaf.secret(view.kibana())),
                 leaf.certificate(),
-                names.get(false).stream()
+                names(view.kibana(), ClusterDomain.current()).stream()
+                        .filter(name -> !LeafRequest.isName(name))
                         .findFirst()
                         .map(text -> new Finding(
                                 KibanaReason.InvalidSpec,
@@ -72,11 +71,35 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                                         + " is neither a host name nor an IP address: correct or remove it")));
     }
 
-    private static List<String> names(Kibana kibana) {
+    /**
+     * A new certificate restarts the pods, and an upgrade of the operator must not. So a certificate that lacks only the name in
+     * the domain of the cluster is kept until it is replaced for another reason.
+     */
+    static StoredCertificate leaf(
+            Kibana kibana,
+            ClusterDomain domain,
+            StoredCertificate stored,
+            CertificateAuthority issuer,
+            CertificateChecks checks,
+            Instant now) {
+        LeafRequest inDefaultDomain = request(kibana, ClusterDomain.DEFAULT);
+        boolean keep = LeafCheck.check(stored.certificate(), stored.key(), issuer, inDefaultDomain, checks, now)
+                .isEmpty();
+        return stored.issuedBy(
+                issuer, issuer.certificatePem(), keep ? inDefaultDomain : request(kibana, domain), checks, now);
+    }
+
+    private static LeafRequest request(Kibana kibana, ClusterDomain domain) {
+        return LeafRequest.of(
+                KibanaNames.service(kibana.getMetadata().getName()),
+                names(kibana, domain).stream().filter(LeafRequest::isName).toList());
+    }
+
+    private static List<String> names(Kibana kibana, ClusterDomain domain) {
         String service = KibanaNames.service(kibana.getMetadata().getName());
         String qualified = service + "." + kibana.getMetadata().getNamespace();
-        List<String> names = new ArrayList<>(List.of(
-                service, qualified, qualified + ".svc", qualified + ".svc.cluster.local", "localhost", "127.0.0.1"));
+        List<String> names = new ArrayList<>(List.of(service, qualified, qualified + ".svc", "localhost", "127.0.0.1"));
+        names.addAll(domain.certificateNames(qualified + ".svc"));
         names.addAll(kibana.getSpec().http().tls().subjectAltNames());
         Optional.ofNullable(kibana.getSpec().publicBaseUrl())
                 .flatMap(url -> Optional.ofNullable(URI.create(url).getHost()))

@@ -1,6 +1,7 @@
 package dev.shardwright.operator;
 
 import dev.shardwright.command.PlanCommand;
+import dev.shardwright.kubernetes.ClusterDomain;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class Main {
     /** A misspelled command must not start an operator. */
     public static void main(String... arguments) {
         if (arguments.length == 0) {
-            Quarkus.run();
+            start();
         } else if ("plan".equals(arguments[0])) {
             List<String> options = List.of(arguments).subList(1, arguments.length);
             System.exit(PlanCommand.run(options, System.out, System.err));
@@ -22,5 +23,15 @@ public final class Main {
                     + ": use 'plan --help' to plan a cluster, or no command to start the operator");
             System.exit(INVALID_INPUT);
         }
+    }
+
+    private static void start() {
+        try {
+            ClusterDomain.current();
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            System.exit(INVALID_INPUT);
+        }
+        Quarkus.run();
     }
 }

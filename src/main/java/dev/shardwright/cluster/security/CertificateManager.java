@@ -10,6 +10,7 @@ import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RotationContext.Leaf;
+import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
@@ -84,7 +85,7 @@ final class CertificateManager {
         Authorities authorities =
                 RotationStep.of(context).take(context, cluster.getMetadata().getName());
 
-        CertificateNames names = new CertificateNames(cluster);
+        CertificateNames names = new CertificateNames(cluster, ClusterDomain.current());
         names.invalid()
                 .forEach(name -> problems.add(new Problem(
                         ConditionReason.InvalidSpec,

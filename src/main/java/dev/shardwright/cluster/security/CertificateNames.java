@@ -2,13 +2,14 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The names in the certificates of a cluster. */
-record CertificateNames(ElasticCluster cluster) {
+record CertificateNames(ElasticCluster cluster, ClusterDomain domain) {
 
     /** All nodes share one transport certificate. */
     LeafRequest transport() {
@@ -23,10 +24,10 @@ record CertificateNames(ElasticCluster cluster) {
                 http,
                 http + "." + cluster.getMetadata().getNamespace(),
                 service(http),
-                service(http) + ".cluster.local",
                 "*." + service(Names.nodesService(name)),
                 "localhost",
                 "127.0.0.1"));
+        names.addAll(domain.certificateNames(service(http)));
         additional().filter(LeafRequest::isName).forEach(names::add);
         return LeafRequest.of(http, names);
     }

@@ -3,12 +3,14 @@ package dev.shardwright.snapshot.migration;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.elasticsearch.BaseUrl;
+import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,9 +19,13 @@ import java.util.regex.Pattern;
  * The Service that the application uses. It leads to the source or to the target. It has no owner, because the
  * application still needs it after the Migration was deleted.
  */
-record TrafficSwitch(Migration migration) {
+record TrafficSwitch(Migration migration, ClusterDomain domain) {
     private static final String TYPE = "ExternalName";
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
+    TrafficSwitch(Migration migration) {
+        this(migration, ClusterDomain.current());
+    }
 
     boolean isWanted() {
         return migration.getSpec().cutover() != null
@@ -68,9 +74,25 @@ record TrafficSwitch(Migration migration) {
                 + ". The operator does not change it. Delete it, or set another name in spec.cutover.service");
     }
 
-    /** Whether the spec has a Service, and it leads to this cluster. */
+    /**
+     * Whether the spec has a Service, and it leads to this cluster. It may have been written when the operator assumed another
+     * cluster domain.
+     */
     boolean pointsTo(MigrationSide side, Optional<Service> there) {
-        return isWanted() && there.isPresent() && pointingTo(side, there).isEmpty();
+        return isWanted()
+                && there.map(Service::getSpec)
+                        .filter(spec -> TYPE.equals(spec.getType()))
+                        .map(ServiceSpec::getExternalName)
+                        .filter(name -> name.equals(host(side)) || isInOtherDomain(name, side))
+                        .isPresent();
+    }
+
+    private boolean isInOtherDomain(String name, MigrationSide side) {
+        String service = shortHost(side);
+        return service.endsWith(".svc")
+                && (name + ".").startsWith(service + ".")
+                && !name.equals(host(migration.getSpec().source()))
+                && !name.equals(host(migration.getSpec().target()));
     }
 
     /**
@@ -105,11 +127,17 @@ record TrafficSwitch(Migration migration) {
                 .build();
     }
 
-    private String host(MigrationSide side) {
+    /** The name to which the Service points. It is a CNAME, so DNS does not complete the name. */
+    String host(MigrationSide side) {
+        String host = shortHost(side);
+        return host.endsWith(".svc") ? domain.qualify(host) : host;
+    }
+
+    private String shortHost(MigrationSide side) {
         return side.clusterRef() == null
                 ? BaseUrl.of(side.external().url()).host().toLowerCase(Locale.ROOT) // Kubernetes takes no other
                 : Names.httpService(side.clusterRef().name()) + "."
-                        + migration.getMetadata().getNamespace() + ".svc.cluster.local";
+                        + migration.getMetadata().getNamespace() + ".svc";
     }
 
     private static String label(Service service) {

@@ -8,6 +8,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -331,5 +332,12 @@ class CredentialsManagerTest {
 
     private String text(String secret, String key) {
         return SecretData.text(Optional.of(stored.get(secret)), key).orElseThrow();
+    }
+
+    @Test
+    void theHttpCertificateHasTheNameOfTheServiceInBothDomains() {
+        String service = "es-http." + cluster.getMetadata().getNamespace() + ".svc";
+        assertThat(new CertificateNames(cluster, new ClusterDomain("corp", true)).http().dnsNames())
+                .contains(service + ".corp", service + ".cluster.local");
     }
 }

@@ -1,18 +1,28 @@
 package dev.shardwright.snapshot.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationSide;
+import dev.shardwright.kubernetes.ClusterDomain;
+import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TrafficSwitchTest {
     private static final Migration MOVE = Migrations.migration("cutover: {service: {name: search}}");
+    private static final ClusterDomain CORP = new ClusterDomain("k8s.corp", true);
     private final TrafficSwitch trafficSwitch = new TrafficSwitch(MOVE);
 
     @Test
@@ -122,5 +132,62 @@ class TrafficSwitchTest {
                 .isFalse();
         assertThat(new TrafficSwitch(Migrations.migration("indices: []")).problem())
                 .isEmpty();
+    }
+
+    private static Migration toOwnCluster(String source) {
+        return Migrations.withRepositoryAndTarget(
+                Migrations.between(MOVE, source, "http://new.example.org"),
+                Serialization.asYaml(MOVE.getSpec().repository()),
+                "clusterRef: {name: new}");
+    }
+
+    private static Optional<Service> written(Migration migration, ClusterDomain domain, MigrationSide side) {
+        return new TrafficSwitch(migration, domain).pointingTo(side, Optional.empty());
+    }
+
+    @Test
+    void namesOfServicesHaveTheDomainOfTheCluster() {
+        Migration move = toOwnCluster("https://old.legacy.svc:9200");
+        assertThat(Stream.of(move.getSpec().source(), move.getSpec().target())
+                        .map(side -> written(move, CORP, side).orElseThrow().getSpec().getExternalName()))
+                .containsExactly(
+                        "old.legacy.svc.k8s.corp", "new-http." + move.getMetadata().getNamespace() + ".svc.k8s.corp");
+    }
+
+    @Test
+    void aServiceThatWasWrittenForAnotherDomainIsRecognisedAndCorrected() {
+        Migration move = toOwnCluster("http://old.legacy.svc");
+        MigrationSide source = move.getSpec().source();
+        Optional<Service> earlier = written(move, ClusterDomain.DEFAULT, source);
+        TrafficSwitch now = new TrafficSwitch(move, CORP);
+        assertThat(now.conflict(earlier)).isEmpty();
+        assertThat(now.pointsTo(source, earlier)).isTrue();
+        assertThat(now.pointsTo(move.getSpec().target(), earlier)).isFalse();
+        assertThat(now.pointsTo(
+                        move.getSpec().target(),
+                        written(move, ClusterDomain.DEFAULT, move.getSpec().target())))
+                .isTrue();
+        assertThat(now.pointingTo(source, earlier).orElseThrow().getSpec().getExternalName())
+                .endsWith(".svc.k8s.corp");
+    }
+
+    @Test
+    void theCutoverWaitsUntilDnsKnowsTheFullNameOfTheTarget() {
+        Migration move = toOwnCluster("http://old.example.org");
+        String name = "new-http." + move.getMetadata().getNamespace() + ".svc.k8s.corp.";
+        assertThatCode(() -> new TargetLookup(CORP, name::equals).require(move)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> new TargetLookup(new ClusterDomain("wrong", true), name::equals).require(move))
+                .isInstanceOf(WaitingException.class)
+                .hasMessageContainingAll(".svc.wrong", "CLUSTER_DOMAIN");
+        assertThatThrownBy(() -> new TargetLookup(CORP, name::equals).require(MOVE))
+                .hasMessageContainingAll("new.example.org", "spec.target.external.url");
+    }
+
+    @Test
+    void nothingIsLookedUpWithoutAServiceOrWithoutTheDnsOfTheCluster() {
+        List<String> asked = new ArrayList<>();
+        new TargetLookup(CORP, asked::add).require(Migrations.migration("cutover: {}"));
+        new TargetLookup(ClusterDomain.DEFAULT, asked::add).require(MOVE);
+        assertThat(asked).isEmpty();
     }
 }

@@ -1,0 +1,53 @@
+package dev.shardwright.kibana;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.certificates.CertificateAuthority;
+import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.cluster.security.StoredCertificate;
+import dev.shardwright.kubernetes.ClusterDomain;
+import dev.shardwright.kubernetes.KibanaNames;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HttpCertificateTest {
+    private static final ClusterDomain CORP = new ClusterDomain("corp", true);
+    private static final String SERVICE = KibanaNames.service("kb") + ".ns.svc";
+    private static final StoredCertificate NONE = StoredCertificate.of("certs", Optional.empty());
+
+    private final CertificateChecks checks = new CertificateChecks();
+    private final CertificateAuthority issuer = CertificateAuthority.create("ca", NOW, Duration.ofDays(3650));
+
+    @Test
+    void aNewCertificateHasBothDomainsAndIsKept() {
+        StoredCertificate first = leaf("", CORP, NONE, 0);
+        assertThat(names(first)).contains(SERVICE + ".corp", SERVICE + ".cluster.local");
+        assertThat(leaf("", CORP, first, 1).certificate()).isEqualTo(first.certificate());
+    }
+
+    /** The certificate is part of the revision of the pods. */
+    @Test
+    void theCertificateOfAnEarlierOperatorIsKeptUntilItIsReplacedAnyway() {
+        StoredCertificate earlier = leaf("", ClusterDomain.DEFAULT, NONE, 0);
+        assertThat(leaf("", CORP, earlier, 1).certificate()).isEqualTo(earlier.certificate());
+        assertThat(names(leaf("", CORP, earlier, 300))).contains(SERVICE + ".corp", SERVICE + ".cluster.local");
+        assertThat(names(leaf(SERVICE + ".corp", CORP, earlier, 1))).contains(SERVICE + ".corp");
+    }
+
+    private StoredCertificate leaf(String more, ClusterDomain domain, StoredCertificate stored, int day) {
+        Kibana kibana = Serialization.unmarshal(
+                "metadata: {name: kb, namespace: ns}\nspec: {clusterRef: {name: es}, http: {tls: {subjectAltNames: ["
+                        + more + "]}}}",
+                Kibana.class);
+        return HttpCertificate.leaf(kibana, domain, stored, issuer, checks, NOW.plus(Duration.ofDays(day)));
+    }
+
+    private List<String> names(StoredCertificate stored) {
+        return stored.certificate().flatMap(checks::info).orElseThrow().dnsNames();
+    }
+}
