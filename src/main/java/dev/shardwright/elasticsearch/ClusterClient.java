@@ -125,7 +125,11 @@ final class ClusterClient {
     private <T> Reply<T> ask(
             State now, Connections connections, Endpoint endpoint, Request<T> request, Duration limit) {
         Target target = now.target();
-        String address = endpoint.shown(target.tls(), target.prefix());
+        String address = endpoint.shown(target.tls(), target.prefix())
+                + HttpProxies.current()
+                        .to(endpoint, target.tls())
+                        .map(proxy -> " (through the proxy " + proxy.host().toHostString() + ")")
+                        .orElse("");
         try {
             NodeClient node =
                     new NodeClient(connections.client(), target, now.credentials(), endpoint, limit, request.kind());

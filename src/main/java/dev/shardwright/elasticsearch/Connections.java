@@ -39,7 +39,10 @@ final class Connections {
 
     private Connections(PoolingHttpClientConnectionManager pool) {
         this.pool = pool;
+        ProxyRoutes routes = new ProxyRoutes(HttpProxies.current());
         this.client = HttpClients.custom()
+                .setRoutePlanner(routes)
+                .setDefaultCredentialsProvider(routes)
                 .setConnectionManager(pool)
                 .setDefaultRequestConfig(RequestConfig.custom()
                         .setConnectionRequestTimeout(CONNECT)

@@ -1,6 +1,7 @@
 package dev.shardwright.operator;
 
 import dev.shardwright.command.PlanCommand;
+import dev.shardwright.elasticsearch.HttpProxies;
 import dev.shardwright.kubernetes.ClusterDomain;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -27,7 +28,7 @@ public final class Main {
 
     private static void start() {
         try {
-            ClusterDomain.current();
+            HttpProxies.of(System.getenv(), ClusterDomain.current().name()).install();
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.exit(INVALID_INPUT);
