@@ -223,6 +223,24 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
                         .toArray(String[]::new));
     }
 
+    /** The filter removes an empty list. Only the answer without it shows that there are no templates. */
+    @Override
+    public Reply<Outcome<Map<String, String>>> marks() {
+        String all = "/_component_template?master_timeout=3s";
+        String filtered = all + "&filter_path=component_templates.name,component_templates.component_template._meta";
+        return Outcome.then(
+                ask(Kind.TABLE, Request.get(filtered, MarkJson.class, MarkJson::marks)),
+                marks -> marks.isPresent()
+                        ? Reply.answer(new Outcome.Accepted<>(marks.get()))
+                        : ask(Kind.TABLE, Request.get(all, MarkJson.class, MarkJson::required)));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putMark(String name, String text) {
+        String path = "/_component_template/" + ExactNameClient.encoded(MarkJson.PREFIX + name) + "?master_timeout=20s";
+        return ask(Kind.SLOW, Request.put(path, MarkJson.template(text)), name);
+    }
+
     private static String path(String... names) {
         return "/_snapshot/"
                 + String.join(

@@ -54,6 +54,12 @@ public interface SnapshotApi {
     /** Starts a restore, and does not wait for its end. Nothing is restored unless all of it can start. */
     Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore);
 
+    /** The texts that {@link #putMark} has stored, by name. */
+    Reply<Outcome<Map<String, String>>> marks();
+
+    /** Stores a text in the cluster state, or replaces it. A restore of the global state replaces all of them. */
+    Reply<Outcome<Done>> putMark(String name, String text);
+
     /** A node that has shown that it can use a repository. */
     record VerifiedNode(String id, String name) {}
 }

@@ -2,6 +2,7 @@ package dev.shardwright.lifecycle;
 
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.DocumentCount;
@@ -56,7 +57,7 @@ final class InSnapshotRule {
 
     private static Optional<String> missing(
             IndexDetails index, SnapshotLookup.Found requiredSnapshot, Optional<SnapshotInfo> stored) {
-        String uid = requiredSnapshot.snapshot().getMetadata().getUid();
+        String uid = Origin.uid(requiredSnapshot.snapshot());
         boolean complete = stored.filter(info -> info.state() == SnapshotInfo.State.SUCCESS)
                 .filter(info -> uid.equals(info.metadata().get(SnapshotMetadata.UID)))
                 .filter(info -> info.indices().contains(index.name()))

@@ -10,6 +10,7 @@ import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.lifecycle.PlannedStep;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.DeploymentHealth;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Instant;
@@ -134,7 +135,7 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .current(current)
                 .next(next)
                 .kept(kept)
-                .conditions(List.of(Conditions.of(resource, now, READY, ready, reason, message)))
+                .conditions(DeploymentHealth.withStalled(Conditions.of(resource, now, READY, ready, reason, message)))
                 .build();
     }
 

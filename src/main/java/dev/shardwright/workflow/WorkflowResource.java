@@ -1,6 +1,7 @@
 package dev.shardwright.workflow;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,9 @@ public interface WorkflowResource<R, S> {
      * @return the resource with this status
      */
     R write(R resource, S status);
+
+    /** Changes annotations in the same way. A null removes one. Returns the resource with them. */
+    R annotate(R resource, Map<String, String> annotations);
 
     /** Reports an error that has interrupted the workflow. Returns the pause before the next attempt. */
     Duration failed(R resource, Throwable error);

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,6 +70,15 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
         if (!status.equals(resource.getStatus())) {
             resource = store.write(resource, status);
             written = now();
+        }
+    }
+
+    /** Changes annotations, if the resource has other values. A null removes one. */
+    public void annotate(Map<String, String> annotations) {
+        clock.check();
+        Map<String, String> before = Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
+        if (annotations.entrySet().stream().anyMatch(a -> !Objects.equals(a.getValue(), before.get(a.getKey())))) {
+            resource = store.annotate(resource, annotations);
         }
     }
 

@@ -114,7 +114,7 @@ final class FakeSearch implements AutoCloseable {
         return "http://" + host + ":" + server.getAddress().getPort();
     }
 
-    /** The method and path of each write request. */
+    /** The method and path of each write request, except those for marks. */
     List<String> changes() {
         return changes;
     }
@@ -177,7 +177,7 @@ final class FakeSearch implements AutoCloseable {
             boolean change = method.equals("PUT")
                     || method.equals("DELETE")
                     || (method.equals("POST") && !path.endsWith("_refresh") && !path.endsWith("_verify"));
-            if (change && !locked.get()) {
+            if (change && !locked.get() && !path.startsWith("/_component_template/")) {
                 changes.add(method + " " + path);
             }
             boolean rollovers =
@@ -209,6 +209,7 @@ final class FakeSearch implements AutoCloseable {
                                 Map.of(
                                         "id1",
                                         Map.of("name", "n1", "roles", List.of("data"), "version", version.get()))));
+            case "_component_template" -> path.length == 1 ? templates() : putTemplate(path[1], body);
             case "_tasks" -> ok(Map.of("nodes", Map.of()));
             case "_plugins", "_opendistro" ->
                 new Answer(400, Map.of("error", "no handler found for uri [/_plugins] and method [GET]"));
@@ -216,6 +217,22 @@ final class FakeSearch implements AutoCloseable {
             case "_snapshot" -> path.length == 2 ? repository(method, path[1], body) : inRepository(method, path, body);
             default -> path.length == 1 ? deleted(path[0]) : index(path[0], path[1], body);
         };
+    }
+
+    private Answer templates() {
+        return ok(Map.of(
+                "component_templates",
+                cluster.marks.entrySet().stream()
+                        .map(mark -> Map.of(
+                                "name",
+                                mark.getKey(),
+                                "component_template",
+                                Map.of("_meta", Map.of("shardwright_mark", mark.getValue()))))
+                        .toList()));
+    }
+
+    private Answer putTemplate(String name, JsonNode body) {
+        return Answer.of(cluster.putMark(name, body.at("/_meta/shardwright_mark").asText()), done -> DONE);
     }
 
     private static Answer ok(Object json) {
@@ -320,6 +337,11 @@ final class FakeSearch implements AutoCloseable {
                     list(body.path("indices")), true, true, false, List.of(), texts(body.path("metadata")));
             return Answer.of(cluster.startSnapshot(repository, name, wanted), done -> DONE);
         }
+        if (name.equals("_all")) {
+            return Answer.of(
+                    cluster.snapshots(repository),
+                    all -> Map.of("snapshots", all.stream().map(FakeSearch::info).toList()));
+        }
         FakeSnapshot snapshot = cluster.snapshots.get(name);
         if (snapshot == null) {
             return Answer.missing("snapshot_missing_exception");
@@ -414,6 +436,10 @@ final class FakeSearch implements AutoCloseable {
                                         .map(JsonNode::asText)));
                 yield Answer.of(cluster.putSettings(name, settings), done -> DONE);
             }
+            case "_close" -> Answer.of(
+                    cluster.close(name),
+                    done -> Map.of(
+                            "acknowledged", true, "shards_acknowledged", true, "indices", Map.of(name, Map.of("closed", true))));
             case "_recovery" -> Answer.of(cluster.recoveries(names), FakeSearch::recoveries);
             case "_refresh" -> Answer.of(cluster.refresh(name), done -> Map.of("_shards", SHARDS));
             case "_count" -> Answer.of(cluster.count(name), count -> Map.of("_shards", SHARDS, "count", count));

@@ -69,6 +69,12 @@ public class FakeElasticsearch implements DataApi {
             Set.of("analysis-icu"),
             Optional.of(Set.of("logs-30d")),
             Optional.of("basic"));
+    /** The marks of the operator, by name. */
+    public final Map<String, String> marks = new TreeMap<>();
+
+    /** Whether the user of the operator may read and write them. */
+    public boolean allowsMarks = true;
+
     /** A description of each change. */
     public final List<String> changes = new ArrayList<>();
     /** If true, requests get no response. */
@@ -289,6 +295,9 @@ public class FakeElasticsearch implements DataApi {
                     500, "illegal_state_exception", "alias [" + alias.get() + "] has more than one write index [x,y]");
         }
         change("restores " + name);
+        if (restore.globalState()) {
+            marks.clear(); // the snapshots of the fake have no component templates
+        }
         indices.putAll(restored);
         return accepted(new Done());
     }
@@ -336,6 +345,20 @@ public class FakeElasticsearch implements DataApi {
                 }
             }
         }
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, String>>> marks() {
+        return allowsMarks ? accepted(Map.copyOf(marks)) : Reply.failure(FailureKind.FORBIDDEN, "status 403");
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putMark(String name, String text) {
+        if (!allowsMarks) {
+            return Reply.failure(FailureKind.FORBIDDEN, "status 403");
+        }
+        marks.put(name, text);
+        return accepted(new Done());
     }
 
     // ---- indices

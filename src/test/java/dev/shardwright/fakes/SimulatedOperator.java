@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -130,6 +132,31 @@ public final class SimulatedOperator {
             }
             return others.apply(receiver);
         };
+    }
+
+    /** Stops the workflow directly after this number of further requests. Later ones have the earlier outcomes. */
+    public void stopAfterRequests(int number) {
+        Function<Receiver, RequestOutcome> others = outcomes;
+        AtomicInteger left = new AtomicInteger(number);
+        outcomes = receiver -> left.decrementAndGet() == 0 ? RequestOutcome.KilledAfter : others.apply(receiver);
+    }
+
+    /** From now on, requests are lost and the operator is killed at random. */
+    public void disturb(double likelihood) {
+        outcomes = this::randomOutcome;
+        faults = likelihood;
+    }
+
+    /** Runs a workflow until it has finished, again after each start of the operator. */
+    public void finish(BooleanSupplier workflow) {
+        for (int starts = 0; !workflow.getAsBoolean(); starts++) {
+            if (starts > 200) {
+                throw new AssertionError("the workflow does not finish, seed " + seed);
+            }
+            while (!alive) {
+                clock.next(Long.MAX_VALUE);
+            }
+        }
     }
 
     /** Requests to Elasticsearch with this name get no answer. */

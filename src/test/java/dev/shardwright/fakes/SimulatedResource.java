@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -110,6 +113,45 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
             afterWrite(before);
             return resource;
         });
+    }
+
+    @Override
+    public R annotate(R seen, Map<String, String> annotations) {
+        return operator.kubernetes(() -> {
+            if (version(seen) != version(resource)) {
+                throw new KubernetesClientException("it was changed", 409, null);
+            }
+            R next = copy();
+            Map<String, String> all = new TreeMap<>(next.getMetadata().getAnnotations());
+            all.putAll(annotations);
+            all.values().removeIf(Objects::isNull);
+            next.getMetadata().setAnnotations(all);
+            store(next);
+            return resource;
+        });
+    }
+
+    /** How a resource is created again. */
+    public enum PutBack {
+        /** With its labels and annotations. */
+        FromBackup,
+        /** By Velero, from a backup that was made when the operator wrote no annotations. */
+        FromOldBackup,
+        /** With only its name and spec. */
+        FromGit
+    }
+
+    /** Creates the resource again without status, UID and owners. No finalizer runs. */
+    public final void putBack(PutBack how) {
+        R next = copy();
+        next.setStatus(null);
+        next.getMetadata().setUid("%08x-again".formatted(version(resource)));
+        next.getMetadata().setOwnerReferences(List.of());
+        if (how != PutBack.FromBackup) {
+            next.getMetadata().setAnnotations(Map.of());
+        }
+        next.getMetadata().setLabels(how == PutBack.FromOldBackup ? Map.of("velero.io/restore-name", "all") : Map.of());
+        change(next);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -36,6 +37,11 @@ class WorkflowRunnerTest {
 
         @Override
         public Thing write(Thing resource, String status) {
+            return resource;
+        }
+
+        @Override
+        public Thing annotate(Thing resource, Map<String, String> annotations) {
             return resource;
         }
 

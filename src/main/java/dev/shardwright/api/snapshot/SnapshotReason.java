@@ -26,6 +26,28 @@ public enum SnapshotReason implements Reason {
                     Migration,
                     "True",
                     "there is no cutover: the documents are on the target, and their number is as expected")),
+    AlreadyRestored(
+            row(
+                    Restore,
+                    "True",
+                    "the resource was created again, and the cluster shows that it has succeeded before. Nothing was changed",
+                    "to restore again, create a Restore with another name"),
+            row(
+                    Migration,
+                    "True",
+                    "there is no cutover: the resource was created again, and the target shows that it has succeeded before")),
+    PutBack(
+            row(
+                    Restore,
+                    "False",
+                    "the resource was created again without its status, and may have run before. It restores nothing",
+                    "check the indices. To restore, create a Restore with another name"),
+            row(
+                    Migration,
+                    "False",
+                    "the resource was created again without its status, and the target does not show that it has"
+                            + " succeeded. It copies nothing and blocks no writes",
+                    "the message says which cluster has the documents. To migrate, create a Migration with another name")),
     InvalidSpec(
             row(Repository, "False", "a field is not valid", "correct it: the message says which field"),
             row(Restore, "False or Unknown", "a field is not valid", "correct it: the message says which field"),

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.backup;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.selection.Selection;
 import dev.shardwright.snapshot.verification.CountIndex;
@@ -55,14 +56,23 @@ final class SnapshotCounts {
      * The name of the snapshot in the repository. It is unique, even if a Snapshot is deleted and created again with
      * the same name.
      */
-    private static String name(Snapshot resource) {
-        return resource.getMetadata().getName() + "-"
-                + resource.getMetadata().getUid().substring(0, UID_DIGITS);
+    static String name(Snapshot resource) {
+        return name(resource, Origin.uid(resource));
     }
 
-    /** Whether a snapshot in the repository was taken for exactly this resource. */
+    /** The same for an earlier resource with this UID. */
+    static String name(Snapshot resource, String uid) {
+        return resource.getMetadata().getName() + "-" + uid.substring(0, Math.min(uid.length(), UID_DIGITS));
+    }
+
+    /** Whether the indices were also counted after the snapshot. */
+    static boolean isFinal(Counts counts) {
+        return counts.indices().values().stream().allMatch(count -> count.isCounted() || count.uncounted() != null);
+    }
+
+    /** Whether a snapshot in the repository was taken for this resource, or for the one of which it is a copy. */
     static boolean isTakenFor(Snapshot resource, SnapshotInfo info) {
-        return resource.getMetadata().getUid().equals(info.metadata().get(SnapshotMetadata.UID));
+        return Origin.uid(resource).equals(info.metadata().get(SnapshotMetadata.UID));
     }
 
     /** Whether these counts are from before the snapshot. Later counts cannot be used for it. */

@@ -27,12 +27,21 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
                         "there is no SnapshotRepository " + name + " in this namespace: create it"));
     }
 
+    /** The repository, if its snapshots can be read. */
+    SnapshotRepository readable() {
+        return require(false);
+    }
+
     void check() {
+        require(true);
+    }
+
+    private SnapshotRepository require(boolean writable) {
         SnapshotRepository repository = repository();
         if (references.cluster(snapshot) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
             throw new WaitingException(reason, message);
         }
-        if (repository.getSpec().readOnly()) {
+        if (repository.getSpec().readOnly() && writable) {
             throw new WaitingException(
                     SnapshotReason.RepositoryReadOnly,
                     "SnapshotRepository " + repository.getMetadata().getName()
@@ -41,6 +50,7 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
         RepositoryReadiness.blocker(repository).ifPresent(why -> {
             throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
         });
+        return repository;
     }
 
     /** Checks that no node is being restarted or removed. */

@@ -8,6 +8,7 @@ import dev.shardwright.kubernetes.ClientKubernetesApi;
 import dev.shardwright.kubernetes.InformerConfigurations;
 import dev.shardwright.kubernetes.TrimmedItemStore;
 import dev.shardwright.snapshot.clusters.ConnectionPool;
+import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -64,8 +65,8 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
         return reconcile(
                 resource,
                 context,
-                resource.hasFinished(),
-                run -> new SnapshotWorkflow(
+                resource.hasFinished() && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration()),
+                run -> run.resource().hasFinished() ? SnapshotWorkflow.finished(run) : new SnapshotWorkflow(
                         run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
     }
 

@@ -10,9 +10,11 @@ import dev.shardwright.api.snapshot.SnapshotStatus.ShardFailure;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.reconcile.Progress;
+import dev.shardwright.snapshot.reconcile.ResultConditions;
 import dev.shardwright.snapshot.verification.Counts;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +52,22 @@ final class SnapshotReport {
                 .countsConfigMap(countsConfigMap)
                 .build();
         return with(begun, "Unknown", SnapshotReason.Starting, "starting snapshot " + counts.snapshot(), null);
+    }
+
+    /** The snapshot of an earlier resource exists, and this one continues with it. */
+    SnapshotStatus foundAgain(SnapshotInfo info, String countsConfigMap) {
+        SnapshotStatus found = SnapshotStatus.none().toBuilder()
+                .snapshot(info.name())
+                .uuid(info.uuid())
+                .startedAt(Timestamps.text(info.start().orElse(now)))
+                .countsConfigMap(countsConfigMap)
+                .build();
+        return with(found, "Unknown", SnapshotReason.Running, "reading the result of snapshot " + info.name(), null);
+    }
+
+    /** The backup is as old as the snapshot, also if its resource is new. */
+    private String endOf(SnapshotInfo info) {
+        return Timestamps.text(info.end().filter(end -> Origin.isCopy(resource)).orElse(now));
     }
 
     /** The snapshot was not started, and its indices must be selected again. */
@@ -113,7 +131,7 @@ final class SnapshotReport {
         String message = info.shards().failed() + " of " + info.shards().total()
                 + " shards are not in the snapshot, see status.failures. The other indices can be restored. To"
                 + " restore these indices without the missing shards, set spec.partial: true in the Restore";
-        return with(ended(info, counts, Timestamps.text(now)), "False", SnapshotReason.Partial, message, null);
+        return with(ended(info, counts, endOf(info)), "False", SnapshotReason.Partial, message, null);
     }
 
     private SnapshotStatus succeeded(SnapshotInfo info, Counts counts) {
@@ -124,11 +142,12 @@ final class SnapshotReport {
         String message =
                 info.indices().size() + " indices with " + info.shards().total() + " shards, "
                         + counts.documents() + " documents" + others(info)
+                + (Origin.isCopy(resource) ? ". No new snapshot was taken: this one is from " + endOf(info) : "")
                         + (uncounted.isEmpty()
                                 ? ""
                                 : ". A Restore cannot compare these indices, because they were not counted: "
                                         + ShortList.of(uncounted, LISTED));
-        return with(ended(info, counts, Timestamps.text(now)), "True", SnapshotReason.Completed, message, null);
+        return with(ended(info, counts, endOf(info)), "True", SnapshotReason.Completed, message, null);
     }
 
     /** What the snapshot contains in addition to indices. */
@@ -146,7 +165,7 @@ final class SnapshotReport {
     }
 
     SnapshotStatus failed(SnapshotInfo info, Reason reason, String message) {
-        return with(ended(info, null, Timestamps.text(now)), "False", reason, message, null);
+        return with(ended(info, null, endOf(info)), "False", reason, message, null);
     }
 
     /** The Snapshot has failed, and there is no snapshot in the repository to report about. */
@@ -194,7 +213,8 @@ final class SnapshotReport {
         return s.toBuilder()
                 .observedGeneration(resource.getMetadata().getGeneration())
                 .waitingFor(waitingFor)
-                .conditions(List.of(Conditions.of(resource, now, SUCCEEDED, status, reason, message)))
+                .conditions(ResultConditions.with(
+                        resource, now, List.of(Conditions.of(resource, now, SUCCEEDED, status, reason, message))))
                 .build();
     }
 }

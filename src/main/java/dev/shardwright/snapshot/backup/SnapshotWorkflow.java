@@ -11,11 +11,13 @@ import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
+import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.repository.Registration;
@@ -69,8 +71,13 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         }
         try {
             if (status().startedAt() == null) {
-                prepare();
+                new EarlierSnapshot(run, references, cluster, objects)
+                        .find()
+                        .ifPresentOrElse(
+                                info -> run.write(report().foundAgain(info, counts(run.resource()).getName())),
+                                this::prepare);
             }
+            run.annotate(Origin.annotation(run.resource())); // if an earlier version of the operator has started it
             SnapshotInfo started = find().orElseGet(this::start);
             complete(waitForEnd(started));
         } catch (FailedException e) {
@@ -82,6 +89,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private void prepare() {
         prerequisites().check();
         prerequisites().checkNodes(run.now());
+        run.annotate(Origin.annotation(run.resource()));
         // If it cannot be created, each attempt would count all documents again.
         ConfigMap empty =
                 new ConfigMapBuilder().withMetadata(counts(run.resource())).build();
@@ -104,6 +112,9 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
      * harm.
      */
     private SnapshotInfo start() {
+        if (Origin.isCopy(run.resource())) {
+            throw startOver(SnapshotReason.SnapshotNotSeen, "the repository does not list the snapshot of this copy");
+        }
         prerequisites().check();
         Counts counts = references
                 .counts(run.resource())
@@ -142,12 +153,17 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private void complete(SnapshotInfo info) {
         switch (info.state()) {
             case SUCCESS, PARTIAL -> {
+                boolean isCopy = Origin.isCopy(run.resource());
                 Counts counts = references
                         .counts(run.resource())
                         .filter(before -> SnapshotCounts.isOf(before, info))
-                        .map(before -> countAgain(info, before))
+                        // For a copy, the cluster has the documents of another time.
+                        .filter(before -> !isCopy || SnapshotCounts.isFinal(before))
+                        .map(before -> isCopy ? before : countAgain(info, before))
                         .orElseGet(() -> SnapshotCounts.lost(info));
-                store(CountsFile.of(counts(run.resource()), counts));
+                ConfigMap file = CountsFile.of(counts(run.resource()), counts);
+                // The snapshot of a copy is usable without counts, so another ConfigMap of this name does not stop it.
+                requireOwn(objects.write(run.resource(), file) || isCopy, file);
                 run.write(report().ended(info, counts));
             }
             case FAILED ->
@@ -275,5 +291,16 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     private SnapshotStatus status() {
         return Optional.ofNullable(run.resource().getStatus()).orElseGet(SnapshotStatus::none);
+    }
+
+    /** The workflow for a Snapshot that has finished. */
+    static Workflow<SnapshotStatus> finished(WorkflowRun<Snapshot, SnapshotStatus> run) {
+        return new FinishedWorkflow<>(
+                run,
+                conditions -> run.resource().getStatus().toBuilder()
+                        .observedGeneration(run.resource().getMetadata().getGeneration())
+                        .conditions(conditions)
+                        .build(),
+                Optional.empty());
     }
 }

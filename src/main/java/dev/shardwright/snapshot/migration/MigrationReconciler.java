@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.kubernetes.TrimmedItemStore;
 import dev.shardwright.snapshot.clusters.ConnectionPool;
+import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -55,7 +56,11 @@ public final class MigrationReconciler
         if (isOver) {
             references.releaseSecrets(resource);
         }
-        return reconcile(resource, context, isOver, run -> new MigrationWorkflow(run, references, clusters));
+        boolean isDone = isOver && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration());
+        return reconcile(resource, context, isDone, run -> {
+            MigrationWorkflow workflow = new MigrationWorkflow(run, references, clusters);
+            return MigrationWorkflow.isOver(run.resource()) ? workflow.earlier().finished() : workflow;
+        });
     }
 
     @Override

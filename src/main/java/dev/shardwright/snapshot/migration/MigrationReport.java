@@ -13,6 +13,7 @@ import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.reconcile.ResultConditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -203,6 +204,47 @@ final class MigrationReport {
         return stillFailed(next().phase(Phase.Ended).finishedAt(text()).switchedAt(null));
     }
 
+    // ---- a Migration that was created again
+
+    /** The result of the earlier resource. A switch can still be rolled back. */
+    MigrationStatus succeededBefore(MigrationMark mark) {
+        boolean isSwitched = migration.getSpec().cutover() != null;
+        SnapshotReason reason = isSwitched ? SnapshotReason.Switched : SnapshotReason.AlreadyRestored;
+        String message = "a Migration of this name has succeeded at " + mark.at() + ". Nothing was copied or blocked now";
+        return succeeded(
+                recalled(mark)
+                        .phase(isSwitched ? Phase.Switched : Phase.Ended)
+                        .switchedAt(isSwitched ? mark.at() : null)
+                        .finishedAt(mark.at())
+                        .conditions(List.of(condition(COPIED, "True", reason, message))),
+                "True",
+                reason,
+                message);
+    }
+
+    /** The earlier resource has blocked writes and has not switched the application. They are being allowed again. */
+    MigrationStatus interrupted(MigrationMark mark) {
+        return succeeded(
+                recalled(mark).phase(Phase.RollingBack),
+                "False",
+                SnapshotReason.PutBack,
+                "a Migration of this name was interrupted before the switch, while it blocked writes. The source has the"
+                        + " documents, and the block is removed. To migrate, delete the copied indices on the target, and"
+                        + " create a Migration with another name");
+    }
+
+    /** It is not safe to continue or to set anything back. */
+    MigrationStatus putBack(String message) {
+        return succeeded(next().phase(Phase.Ended).finishedAt(text()), "False", SnapshotReason.PutBack, message);
+    }
+
+    private MigrationStatusBuilder recalled(MigrationMark mark) {
+        return next().startedAt(text())
+                .blockedAt(mark.blockedAt())
+                .blockedIndices(mark.blocked())
+                .documents(mark.documents());
+    }
+
     private MigrationStatus stillFailed(MigrationStatusBuilder failed) {
         Condition why = failure().orElseThrow();
         return succeeded(failed, "False", why::getReason, why.getMessage());
@@ -283,7 +325,7 @@ final class MigrationReport {
                         () -> condition(COPIED, UNKNOWN, SnapshotReason.NotYet, "the first copy is not complete yet")));
         all.add(condition(SUCCEEDED, status, reason, message));
         writable(plain, stalledReason).ifPresent(all::add);
-        return next.conditions(all).build();
+        return next.conditions(ResultConditions.with(migration, now, all)).build();
     }
 
     /** The condition that says whether the source accepts writes; empty if this Migration has never blocked them. */

@@ -11,8 +11,10 @@ import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.restore.IndexRenaming;
 import dev.shardwright.snapshot.restore.TemporarySettings;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -88,6 +91,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private void migrate() {
         waitForClusters();
         references.releaseSecrets(migration()); // if the operator was stopped after the source was opened
+        if (status().startedAt() != null) {
+            run.annotate(Origin.annotation(migration())); // if an earlier version of the operator has started it
+        }
         while (!isOver(migration())) {
             try {
                 step();
@@ -100,6 +106,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private void step() {
+        if (phase() == null && move(migration()) == Move.RollBack && continuesAs(earlier().status())) {
+            return;
+        }
         if (move(migration()) == Move.RollBack && phase() != Phase.RollingBack) {
             throw new FailedException(
                     SnapshotReason.RolledBack, "spec.cutover.move is RollBack: the source has the documents");
@@ -144,8 +153,24 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                 .flatMap(IndexRenaming::problem)
                 .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::problem))
                 .ifPresent(MigrationWorkflow::refuseSpec);
+        traffic().problem().ifPresent(MigrationWorkflow::refuseSpec);
+        if (continuesAs(earlier().status())) {
+            return;
+        }
         findService();
+        run.annotate(Origin.annotation(migration()));
         next(report().started());
+    }
+
+    /** Writes the status that the clusters show, if there is one. */
+    private boolean continuesAs(Optional<MigrationStatus> status) {
+        status.ifPresent(run::write);
+        return status.isPresent();
+    }
+
+    /** A status from a backup of etcd can be older than the switch. Then the target must not be overwritten. */
+    private boolean hasSwitchedBefore() {
+        return continuesAs(earlier().succeeded());
     }
 
     private void registerRepository() {
@@ -163,7 +188,11 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private void restoreFirstSnapshot() {
-        next(report().copied(round().restore()));
+        Restore restore = round().restore();
+        if (spec().cutover() == null) {
+            markLater();
+        }
+        next(report().copied(restore));
     }
 
     // ---- rounds while the source accepts writes
@@ -193,6 +222,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                 throw e;
             }
             next(report().catchUpSnapshotting(catchUp()));
+            return;
+        }
+        if (hasSwitchedBefore()) {
             return;
         }
         copies().requireFreeNames(copies().counts(snapshot));
@@ -229,6 +261,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                     "set spec.cutover.move to Proceed to continue. The first copy is complete; the source still accepts"
                             + " writes");
         }
+        TargetLookup.SYSTEM.require(migration());
         round().requireRepositories();
         references.changing(migration()).ifPresent(what -> {
             throw new WaitingException(SnapshotReason.ClusterChanging, what);
@@ -251,11 +284,15 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                 next(report().catchUpSnapshotting(CatchUp.restarted(catchUp())));
                 return;
             }
+            if (hasSwitchedBefore()) {
+                return;
+            }
             references.keepSecrets(migration());
             for (int from = 0; from < source.writable().size(); from += BATCH) {
                 int to = Math.min(from + BATCH, source.writable().size());
                 List<String> batch = source.writable().subList(from, to);
                 next(report().aboutToBlock(batch));
+                mark(MigrationMark.State.Blocked, clusters.source());
                 batch.forEach(clusters::blockWrites);
             }
             List<String> stillFailed = source().writable();
@@ -277,6 +314,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     /** The last snapshot must have exactly the documents of the source. */
     private void takeLastSnapshot() {
         Counts counts = copies().counts(round().snapshot());
+        if (hasSwitchedBefore()) {
+            return;
+        }
         Optional<String> changed = CopyCheck.inexactIndex(counts);
         if (changed.isEmpty()) {
             copies().requireFreeNames(counts);
@@ -304,6 +344,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** Switches the aliases first, because the application needs them when the Service points to the target. */
     private void switchApplication() {
+        markLater();
         TrafficSwitch traffic = traffic();
         Optional<Service> service = references.service(migration());
         if (traffic.isTaken(service)) {
@@ -313,6 +354,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         }
         if (!traffic.pointsTo(spec().target(), service)) {
             requireTimeLeft(); // the operator may have been down since the last check
+            mark(MigrationMark.State.Switching, clusters.source());
             copies().changedIndex().ifPresent(index -> {
                 throw new FailedException(
                         SnapshotReason.SourceChanges, "index " + index + " was written to before the switch");
@@ -380,6 +422,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     void removeAliases() {
         if (status().switchedAt() != null) {
             clusters.removeAliases(spec().cutover().aliases());
+            mark(MigrationMark.State.Open, clusters.target());
         }
     }
 
@@ -387,12 +430,26 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private void allowWrites(MigrationStatus open) {
         if (!status().blockedIndices().isEmpty()) {
             clusters.allowWrites(status().blockedIndices());
+            mark(MigrationMark.State.Open, clusters.source());
         }
         run.write(open);
         references.releaseSecrets(migration());
     }
 
     // ---- what the steps need
+
+    private void mark(MigrationMark.State state, TargetCluster cluster) {
+        MigrationMark.of(state, status(), run.now()).write(migration(), cluster);
+    }
+
+    /** The success is marked after it is in the status, so that a cluster that does not answer cannot delay it. */
+    private void markLater() {
+        run.annotate(Map.of(Origin.MARK_PENDING, "true"));
+    }
+
+    EarlierMigration earlier() {
+        return new EarlierMigration(run, references, clusters);
+    }
 
     /** The Service must point to the source before anything is copied. */
     private void createService() {

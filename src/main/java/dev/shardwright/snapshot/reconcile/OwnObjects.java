@@ -2,9 +2,14 @@ package dev.shardwright.snapshot.reconcile;
 
 import dev.shardwright.kubernetes.KubernetesApi;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Optional;
 
 /**
  * Writes objects that belong to a resource. It never changes an object of another owner: it creates new objects with a
@@ -28,6 +33,22 @@ public record OwnObjects(KubernetesApi api) {
      */
     public boolean create(HasMetadata resource, HasMetadata object) {
         return Ownership.by(resource, live(object));
+    }
+
+    /** The ConfigMap with this name, if it has no owner. */
+    public Optional<ConfigMap> orphan(ConfigMap like) {
+        return api.read(like).filter(Origin::hasNoOwner);
+    }
+
+    /** Gives exactly this version of an orphan the metadata of an own object. Its data stay. */
+    public void adopt(ConfigMap orphan, ObjectMeta own) {
+        api.apply(new ConfigMapBuilder()
+                .withMetadata(new ObjectMetaBuilder(own)
+                        .withResourceVersion(orphan.getMetadata().getResourceVersion())
+                        .build())
+                .withData(orphan.getData())
+                .withBinaryData(orphan.getBinaryData())
+                .build());
     }
 
     /** Creates the object without data, so that a later apply removes the keys that it does not have. */

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.reconcile;
 
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.kubernetes.ClientKubernetesApi;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.ErrorReporter;
 import dev.shardwright.kubernetes.EventWriter;
@@ -22,6 +23,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.controller.ControllerEventSource;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -112,7 +114,7 @@ public final class Workflows<R extends CustomResource<?, S>, S extends HasCondit
                     .filter(before -> before.getStatus().equals(condition.getStatus())
                             && before.getReason().equals(condition.getReason()))
                     .isPresent();
-            if (!same) {
+            if (!same && !ResultConditions.isDerived(condition)) {
                 EventWriter.Type type =
                         condition.getStatus().equals("False") ? EventWriter.Type.Warning : EventWriter.Type.Normal;
                 events.write(resource, type, condition::getReason, condition.getMessage(), clock.instant());
@@ -160,6 +162,14 @@ public final class Workflows<R extends CustomResource<?, S>, S extends HasCondit
             source();
             R written = statuses.write(resource, status, context);
             writeEvents(resource, status);
+            return written;
+        }
+
+        @Override
+        public R annotate(R resource, Map<String, String> annotations) {
+            ControllerEventSource<R> source = source();
+            R written = new ClientKubernetesApi(context.getClient()).patchMetadata(resource, Map.of(), annotations);
+            source.handleRecentResourceUpdate(id, written, resource);
             return written;
         }
 

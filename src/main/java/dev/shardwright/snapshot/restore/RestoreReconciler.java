@@ -11,6 +11,7 @@ import dev.shardwright.kubernetes.EventWriter;
 import dev.shardwright.kubernetes.InformerConfigurations;
 import dev.shardwright.kubernetes.TrimmedItemStore;
 import dev.shardwright.snapshot.clusters.ConnectionPool;
+import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -66,8 +67,8 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
         return reconcile(
                 resource,
                 context,
-                resource.hasFinished(),
-                run -> new RestoreWorkflow(run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
+                resource.hasFinished() && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration()),
+                run -> run.resource().hasFinished() ? EarlierRestore.finished(run, references, clusters) : new RestoreWorkflow(run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param closing those of them that were open
  * @param missing the numbers of the shards that are missing in the snapshot, by the name of the index in it
  * @param made the new indices, by name; null until they exist
+ * @param marks the marks of the cluster, if the restore of the global state will remove them; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RestoreRecord(
@@ -37,7 +38,8 @@ record RestoreRecord(
         Map<String, Identity> inTheWay,
         List<String> closing,
         Map<String, List<Integer>> missing,
-        Map<String, RestoredIndex> made) {
+        Map<String, RestoredIndex> made,
+        Map<String, String> marks) {
     /** The highest number of indices for which the record fits into a status. */
     static final int MOST_INDICES = 10_000;
 
@@ -48,6 +50,21 @@ record RestoreRecord(
         closing = List.copyOf(closing);
         missing = missing == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(missing));
         made = made == null ? null : Collections.unmodifiableMap(new TreeMap<>(made));
+    }
+
+    RestoreRecord(
+            Place place,
+            List<String> names,
+            Map<String, String> targets,
+            Map<String, Identity> inTheWay,
+            List<String> closing,
+            Map<String, List<Integer>> missing,
+            Map<String, RestoredIndex> made) {
+        this(place, names, targets, inTheWay, closing, missing, made, null);
+    }
+
+    RestoreRecord withMarks(Map<String, String> others) {
+        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, others);
     }
 
     /** Reads the record from a status; empty if it is not valid or not complete. */
@@ -69,7 +86,7 @@ record RestoreRecord(
     }
 
     RestoreRecord withRestored(Map<String, RestoredIndex> indices) {
-        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, indices);
+        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, indices, marks);
     }
 
     /** The change that gives the new indices other settings during the restore. */

@@ -15,6 +15,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.reconcile.Progress;
+import dev.shardwright.snapshot.reconcile.ResultConditions;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -79,6 +80,14 @@ final class RestoreReport {
                     result.obstacles().stream().map(Obstacle::message).collect(Collectors.joining("; ")));
         }
         return dryRun ? dryRun(result.preflight()) : aboutToStart(result.preflight(), result.record());
+    }
+
+    /** The Restore was created again, and does not restore. It only sets back what an interrupted run has left. */
+    RestoreStatus notRepeated(RepeatRule.Refusal why) {
+        RestoreStatusBuilder next = why.interrupted()
+                .map(record -> at(Step.PuttingBack).startedAt(Timestamps.text(now)).record(record.text()))
+                .orElseGet(this::end);
+        return with(next, why.reason() == SnapshotReason.AlreadyRestored ? "True" : "False", why.reason(), why.message());
     }
 
     /** The restore is possible, and the spec requests only the check. */
@@ -240,7 +249,8 @@ final class RestoreReport {
                 .cluster(place.map(Place::clusterName).orElse(before.cluster()))
                 .repository(place.map(Place::repository).orElse(before.repository()))
                 .snapshot(place.map(Place::snapshot).orElse(before.snapshot()))
-                .conditions(List.of(Conditions.of(resource, now, SUCCEEDED, succeeded, reason, message)))
+                .conditions(ResultConditions.with(
+                        resource, now, List.of(Conditions.of(resource, now, SUCCEEDED, succeeded, reason, message))))
                 .build();
     }
 

@@ -1,14 +1,17 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
+import dev.shardwright.snapshot.reconcile.Marks;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
@@ -61,6 +64,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
 
     private void restore(RestoreRecord recorded) {
         RestoreRecord record = recorded;
+        run.annotate(Origin.annotation(run.resource()));
         try {
             if (isBefore(Step.Restoring)) {
                 record = start(record);
@@ -75,36 +79,56 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             run.write(report(record).failing(e.reason(), e.getMessage()));
         }
         undoChanges(record);
-        run.write(report(record).ended(record, counts(record)));
+        RestoreStatus ended = report(record).ended(record, counts(record));
+        RestoreMark.ended(ended).write(run.resource(), cluster(record.place()));
+        run.write(ended);
     }
 
     /** Checks whether the restore can be done, and records what it will do. */
     private void check() {
+        Optional<RepeatRule.Refusal> orphan = RepeatRule.withoutOwner(run.resource());
+        if (orphan.isPresent()) {
+            run.write(new RestoreReport(run.resource(), run.now()).notRepeated(orphan.get()));
+            return;
+        }
         try {
             Place place = chosen(new RestorePrerequisites(run.resource(), references).place());
             if (status().step() != Step.Checking) {
                 run.write(report(place).checking());
             }
             checkSpec();
-            PreflightCheck.Result result = runPreflight(place);
+            RestoreFacts facts = RestoreFacts.of(cluster(place), place);
+            PreflightCheck.Result result = runPreflight(place, facts);
             Instant end = run.now().plus(NODE_STARTS);
             while (result.lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
                 Obstacle why = result.obstacles().getFirst();
                 run.write(report(place).waiting(why.reason(), why.message()));
                 run.sleep(PAUSE);
-                result = runPreflight(place);
+                facts = RestoreFacts.of(cluster(place), place);
+                result = runPreflight(place, facts);
             }
-            run.write(report(place).checked(result, spec().dryRun()));
+            run.write(spec().dryRun() ? report(place).checked(result, true) : unlessRepeated(result, facts));
         } catch (FailedException e) {
             run.write(new RestoreReport(run.resource(), run.now()).refused(null, e.reason(), e.getMessage()));
         }
     }
 
-    private PreflightCheck.Result runPreflight(Place place) {
+    /** The status after the check, which depends on whether this Restore has run before. */
+    private RestoreStatus unlessRepeated(PreflightCheck.Result result, RestoreFacts facts) {
+        RestoreRecord record = result.record();
+        RepeatRule rule = EarlierRestore.read(run.resource(), cluster(record.place()), record, facts);
+        RestoreRecord next = spec().includeGlobalState() ? record.withMarks(rule.marks()) : record;
+        return rule.refusal()
+                .map(report(record)::notRepeated)
+                .orElseGet(() -> report(record)
+                        .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
+    }
+
+    private PreflightCheck.Result runPreflight(Place place, RestoreFacts facts) {
         return PreflightCheck.of(
                 spec(),
                 place,
-                RestoreFacts.of(cluster(place), place),
+                facts,
                 references.counts(run.resource(), place.snapshot()),
                 () -> references.pods(run.resource(), place));
     }
@@ -130,6 +154,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      * they are changed.
      */
     private RestoreRecord start(RestoreRecord record) {
+        RestoreMark.running(status(), record).write(run.resource(), cluster(record.place()));
         Map<String, RestoredIndex> indices = new RestoreStarter(cluster(record.place()), spec(), record).start();
         RestoreRecord started = record.made() == null ? record.withRestored(indices) : record;
         run.write(report(record).restoring(started));
@@ -142,6 +167,13 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                     SnapshotReason.RestoreFailed,
                     "status.record does not contain the restored indices: check them yourself");
         }
+        // A restore of the global state has replaced all marks.
+        Copies.of(record.marks()).forEach((name, text) -> {
+            if (!name.equals(RestoreMark.name(run.resource()))) {
+                new Marks(cluster(record.place())).write(name, text);
+            }
+        });
+        RestoreMark.running(status(), record).write(run.resource(), cluster(record.place()));
         // The status can be outdated: if the restore has ended, the settings were already set back.
         if (!RestoreProgress.of(cluster(record.place()), record.targetNames()).isDone()) {
             record.speedUp(TemporarySettings.of(spec().indexSettings()))

@@ -4,8 +4,10 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.snapshot.repository.Registration;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Plans the drills of a schedule. The previous drill is completed first, including the deletion of what it has created.
@@ -38,6 +40,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 cluster.change()
                         .or(() -> cleanup.filter(deletion -> !isRestoring(view)))
                         .or(next::change)
+                        .or(() -> deleteLeftOver(view))
                         .or(() -> isOpen ? Optional.empty() : deleteOldDrill(view)));
     }
 
@@ -94,6 +97,15 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 .filter(r -> Registration.name(r).equals(status.repository()))
                 .filter(r -> r.getSpec().clusterName().equals(status.cluster()))
                 .findFirst();
+    }
+
+    /** The temporary cluster of such a drill would run without an end, and have the name that the next drill needs. */
+    private static Optional<Change> deleteLeftOver(ScheduleView view) {
+        Stream<HasMetadata> temporary = Stream.concat(view.all().repositories().stream(), view.all().clusters().stream());
+        return Stream.<HasMetadata>concat(view.all().restores().stream(), temporary.filter(object -> view.mayDrill()))
+                .filter(object -> DrillRun.isLeftOver(view.schedule(), object) && !object.isMarkedForDeletion())
+                .findFirst()
+                .map(object -> new Change.Delete(object, "it is left from a drill of an earlier schedule of this name"));
     }
 
     private static Optional<Change> deleteOldDrill(ScheduleView view) {

@@ -16,6 +16,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -71,6 +72,22 @@ record DrillRun(Restore restore, Instant due) {
         return Run.dueTime(schedule.getMetadata().getName(), object.getMetadata())
                         .isPresent()
                 && Ownership.by(schedule, object);
+    }
+
+    /**
+     * Whether an earlier schedule with this name has created an object for a drill, and it has no owner. A backup tool
+     * leaves such objects.
+     */
+    static boolean isLeftOver(SnapshotSchedule schedule, HasMetadata object) {
+        String name = schedule.getMetadata().getName();
+        return Origin.hasNoOwner(object)
+                && Labels.annotation(object, Origin.CREATED_FOR)
+                        .filter(uid -> !uid.equals(schedule.getMetadata().getUid()))
+                        .isPresent()
+                && Run.dueTime(name, object.getMetadata())
+                        .map(due -> object instanceof Restore ? RunName.restore(name, due) : RunName.temporary(name))
+                        .filter(object.getMetadata().getName()::equals)
+                        .isPresent();
     }
 
     String name() {
@@ -177,6 +194,7 @@ record DrillRun(Restore restore, Instant due) {
                 .withLabels(Ownership.metadata(schedule, name).getLabels())
                 .addToLabels(Labels.SCHEDULE, owner.getName())
                 .addToAnnotations(Labels.SCHEDULED_AT, due.toString())
+                .addToAnnotations(Origin.CREATED_FOR, owner.getUid())
                 .withOwnerReferences(new OwnerReferenceBuilder()
                         .withApiVersion(schedule.getApiVersion())
                         .withKind(schedule.getKind())

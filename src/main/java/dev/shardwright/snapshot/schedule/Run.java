@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.snapshot.Drill;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
@@ -10,6 +11,7 @@ import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.Unreadable;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -94,6 +96,18 @@ record Run(Snapshot snapshot, Instant due) {
     /** Whether the run is in progress. A Snapshot that is being deleted is not, because it is cancelled. */
     boolean isInProgress() {
         return endedAt().isEmpty() && !snapshot.isMarkedForDeletion();
+    }
+
+    /**
+     * Whether the next run must wait for this one. It does not if this one takes no snapshot because it is a copy, or if it
+     * waits for a user because of a problem that the next run does not have.
+     *
+     * @param nextRepository the SnapshotRepository of the next run
+     */
+    boolean delaysNextRun(String nextRepository) {
+        boolean hasOwnProblem = succeeded().filter(SnapshotReason.NameTaken::isOf).isPresent()
+                || (Conditions.isTrue(snapshot, ConditionType.Stalled.name()) && !repository().equals(nextRepository));
+        return isInProgress() && !Origin.isCopy(snapshot)  && !hasOwnProblem;
     }
 
     /** Whether it was successful and is kept. */

@@ -56,7 +56,9 @@ record RunRule(RecordedTimes times, Optional<Change> change) {
             return Optional.of("it would start " + late.toSeconds() + " s late, but spec.startingDeadlineSeconds is "
                     + spec.startingDeadlineSeconds());
         }
-        List<Run> inProgress = view.runs().stream().filter(Run::isInProgress).toList();
+        List<Run> inProgress = view.runs().stream()
+                .filter(run -> run.delaysNextRun(view.repositoryName()))
+                .toList();
         int allowed = spec.concurrencyPolicy() == ConcurrencyPolicy.Allow ? AT_ONCE : 1;
         return inProgress.size() < allowed
                 ? Optional.empty()

@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.DeploymentHealth;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -56,7 +57,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 text(nextRun),
                 text(nextDrill),
                 (int) view.runs().stream().filter(Run::isGood).count(),
-                List.of(
+                DeploymentHealth.withStalled(
                         condition(READY, ready(nextRun, notes, failures)),
                         condition("Protected", isProtected(success, failure))));
     }

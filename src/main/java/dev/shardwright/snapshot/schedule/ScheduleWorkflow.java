@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Rejection;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.clusters.TargetCluster;
@@ -120,7 +121,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
                         cluster(deletion.repository()),
                         repository,
                         name,
-                        expired.snapshot().getMetadata().getUid())
+                        Origin.uid(expired.snapshot()))
                 .delete(deletion.newest());
         if (result == ExpiredSnapshot.Result.TakenForAnother && expired.outcome() != Run.Result.FAILED) {
             objects.expire(

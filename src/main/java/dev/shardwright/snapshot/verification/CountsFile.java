@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.verification;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -39,7 +40,7 @@ public final class CountsFile {
                         .inNamespace(snapshot.getMetadata().getNamespace())
                         .withName(name)
                         .get())
-                .filter(map -> Ownership.by(snapshot, map))
+                .filter(map -> Ownership.by(snapshot, map) || (Origin.isCopy(snapshot) && Origin.hasNoOwner(map)))
                 .flatMap(CountsFile::read)
                 .filter(counts -> counts.snapshot().equals(status.snapshot()));
     }

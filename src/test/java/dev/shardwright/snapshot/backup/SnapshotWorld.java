@@ -68,6 +68,10 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
         return run(run -> new SnapshotWorkflow(run, this, clusters(), new OwnObjects(kubernetes)));
     }
 
+    final boolean complete() {
+        return run(SnapshotWorkflow::finished);
+    }
+
     final boolean delete() {
         return run(run -> new SnapshotRemoval(
                 run, this, clusters(), (about, type, reason, message) -> events.add(reason.name() + " " + message)));

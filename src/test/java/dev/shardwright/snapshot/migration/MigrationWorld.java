@@ -70,6 +70,11 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
         return run(run -> new MigrationWorkflow(run, this, clusters()));
     }
 
+    /** Runs the workflow for a Migration that has finished. */
+    final boolean complete() {
+        return run(run -> new MigrationWorkflow(run, this, clusters()).earlier().finished());
+    }
+
     /** Runs the deletion workflow. */
     final boolean delete() {
         return run(run -> new MigrationDeletion(run, this, clusters()));

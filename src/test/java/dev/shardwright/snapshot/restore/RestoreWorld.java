@@ -94,6 +94,11 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
         return run(run -> new RestoreWorkflow(run, this, clusters(), own));
     }
 
+    /** Runs the workflow for a Restore that has finished. */
+    final boolean complete() {
+        return run(run -> EarlierRestore.finished(run, this, clusters()));
+    }
+
     /** Runs the deletion workflow. */
     final boolean delete() {
         return run(run -> new RestoreDeletion(run, this, clusters(), (restore, what) -> leftBehind.add(what)));

@@ -1,0 +1,68 @@
+package dev.shardwright.snapshot.migration;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.shardwright.api.Copies;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.snapshot.reconcile.Marks;
+import dev.shardwright.snapshot.verification.PackedJson;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The mark of a Migration in one of its clusters. The source has one before its writes are blocked. The target has one after
+ * the Migration has succeeded.
+ *
+ * @param at when it reached this state
+ * @param blockedAt since when writes to the source are blocked
+ * @param blocked the indices of the source that the Migration has blocked
+ * @param documents how many documents were compared
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record MigrationMark(State state, String at, String blockedAt, List<String> blocked, Long documents) {
+    enum State {
+        /** The application uses the source, which accepts writes. */
+        Open,
+        /** The application uses the source, and writes to it are blocked. */
+        Blocked,
+        /** The application may use the target. */
+        Switching,
+        /** The Migration has succeeded. */
+        Succeeded
+    }
+
+    MigrationMark {
+        Objects.requireNonNull(state);
+        blocked = Copies.of(blocked);
+    }
+
+    static MigrationMark of(State state, MigrationStatus status, Instant now) {
+        return new MigrationMark(
+                state,
+                Optional.ofNullable(status.switchedAt()).orElse(Timestamps.text(now)),
+                status.blockedAt(),
+                state == State.Open ? List.of() : status.blockedIndices(),
+                status.documents());
+    }
+
+    /** With a mark that cannot be read, the application may use the target. */
+    static Optional<MigrationMark> read(Migration migration, TargetCluster cluster) {
+        return Optional.ofNullable(new Marks(cluster).all().get(name(migration)))
+                .map(text -> PackedJson.unpack(text, MigrationMark.class)
+                        .orElse(new MigrationMark(State.Switching, "an unknown time", null, List.of(), null)));
+    }
+
+    void write(Migration migration, TargetCluster cluster) {
+        new Marks(cluster).write(name(migration), PackedJson.pack(this));
+    }
+
+    private static String name(Migration migration) {
+        MigrationSpec spec = migration.getSpec();
+        return Marks.name(migration, spec.source().clusterName(), spec.target().clusterName(), spec.indices(), spec.cutover() != null);
+    }
+}

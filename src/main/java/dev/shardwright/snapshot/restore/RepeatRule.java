@@ -1,0 +1,101 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRef;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Origin;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides whether a Restore without a status has run before. The same Restore overwrites once. It has no side effects.
+ *
+ * @param snapshot the name of the snapshot that it would restore now
+ * @param marks the marks of the cluster
+ * @param isHarmless whether it would only create indices, and none of them exists
+ * @param restoredBefore an index that it would overwrite, and that was restored from this snapshot
+ */
+record RepeatRule(
+        Restore restore, String snapshot, Map<String, String> marks, boolean isHarmless, Optional<String> restoredBefore) {
+    private static final String AGAIN = ". To restore again, create a Restore with another name";
+
+    /**
+     * Why the Restore does not run.
+     *
+     * @param interrupted the record of an earlier run that has not ended
+     */
+    record Refusal(SnapshotReason reason, String message, Optional<RestoreRecord> interrupted) {
+        Refusal(String message) {
+            this(SnapshotReason.PutBack, message, Optional.empty());
+        }
+    }
+
+    /** The Restore of a drill or of a Migration runs only for its owner. */
+    static Optional<Refusal> withoutOwner(Restore restore) {
+        return Origin.hasNoOwner(restore) && (isOfDrill(restore) || isOfMigration(restore))
+                ? Optional.of(new Refusal("this Restore was created for a drill or a Migration, and has lost its owner."
+                        + " Nothing was restored. Delete it"))
+                : Optional.empty();
+    }
+
+    private static boolean isOfDrill(Restore restore) {
+        return Labels.annotation(restore, Labels.SCHEDULED_AT).isPresent()
+                && Labels.label(restore, Labels.SCHEDULE)
+                        .filter(schedule -> restore.getMetadata().getName().startsWith(schedule + "-drill-"))
+                        .isPresent();
+    }
+
+    /** The rounds that overwrite. They are recognized by their names, which all versions of the operator have used. */
+    private static boolean isOfMigration(Restore restore) {
+        String name = restore.getMetadata().getName();
+        RestoreSpec spec = restore.getSpec();
+        return name.matches(".+-delta-[0-9]+")
+                && new SnapshotRef(name).equals(spec.snapshotRef())
+                && new RepositoryRef(name.replaceFirst("-delta-[0-9]+$", "-target")).equals(spec.repositoryRef());
+    }
+
+    /** Empty if the Restore may run. */
+    Optional<Refusal> refusal() {
+        if (isHarmless && !Origin.isCopy(restore)) {
+            return Optional.empty();
+        }
+        if (marks.containsKey(RestoreMark.name(restore))) {
+            return Optional.of(marked(RestoreMark.read(marks.get(RestoreMark.name(restore)))));
+        }
+        if (Origin.isCopy(restore) || Origin.isUnknown(restore)) {
+            return Optional.of(new Refusal("this Restore is a copy from a backup of Kubernetes, and may have run before."
+                    + " The cluster does not show that, for example because its volumes are new. Nothing was restored"
+                    + AGAIN));
+        }
+        return restoredBefore
+                .filter(index -> marks.values().stream().map(RestoreMark::read).noneMatch(this::isOfSnapshot))
+                .map(index -> new Refusal("index " + index + " was already restored from snapshot " + snapshot
+                        + ", and the cluster does not show by which Restore. It may have been this one, so nothing was"
+                        + " restored. To lose the changes since then, close the indices, then delete this Restore and create"
+                        + " it again"));
+    }
+
+    private Refusal marked(RestoreMark mark) {
+        String ran = "a Restore of this name has started to restore snapshot " + mark.snapshot() + " at " + mark.startedAt();
+        if (!Boolean.TRUE.equals(mark.succeeded())) {
+            return new Refusal(
+                    SnapshotReason.PutBack,
+                    ran + (mark.succeeded() == null ? ", and was interrupted" : ", and has failed")
+                            + ". It is not repeated, because the indices may have newer documents: check them" + AGAIN,
+                    Optional.ofNullable(mark.record()));
+        }
+        return isOfSnapshot(mark) || LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
+                ? new Refusal(
+                        SnapshotReason.AlreadyRestored,
+                        ran + ", and has succeeded. Nothing was changed now" + AGAIN,
+                        Optional.empty())
+                : new Refusal(ran + ". Its Snapshot now has snapshot " + snapshot + ", which was not restored" + AGAIN);
+    }
+
+    private boolean isOfSnapshot(RestoreMark mark) {
+        return snapshot.equals(mark.snapshot());
+    }
+}

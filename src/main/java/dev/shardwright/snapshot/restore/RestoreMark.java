@@ -1,0 +1,57 @@
+package dev.shardwright.snapshot.restore;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.snapshot.reconcile.Marks;
+import dev.shardwright.snapshot.verification.PackedJson;
+
+/**
+ * The mark of a Restore in its cluster. It is written before the first change.
+ *
+ * @param snapshot the name of the snapshot in the repository
+ * @param startedAt when the Restore has started
+ * @param succeeded the result; null until it has ended
+ * @param record the changes that must be set back; null after it has ended
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record RestoreMark(String snapshot, String startedAt, Boolean succeeded, RestoreRecord record) {
+
+    /** A Restore is the same if its name, its snapshot and its indices are. */
+    static String name(Restore restore) {
+        RestoreSpec spec = restore.getSpec();
+        return Marks.name(restore, spec.snapshotRef(), spec.snapshot(), spec.indices(), spec.rename());
+    }
+
+    /** Drills and Migrations create many Restores, and each of them only once. */
+    static boolean isNeeded(Restore restore) {
+        return restore.getMetadata().getOwnerReferences().stream()
+                .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
+    }
+
+    static RestoreMark running(RestoreStatus status, RestoreRecord record) {
+        return new RestoreMark(record.place().snapshot(), status.startedAt(), null, record.withMarks(null));
+    }
+
+    static RestoreMark ended(RestoreStatus status) {
+        boolean succeeded = Conditions.find(status.conditions(), RestoreReport.SUCCEEDED)
+                .filter(result -> result.getStatus().equals("True"))
+                .isPresent();
+        return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null);
+    }
+
+    /** A mark that cannot be read still shows that the Restore has started. */
+    static RestoreMark read(String text) {
+        return PackedJson.unpack(text, RestoreMark.class).orElse(new RestoreMark("", "an unknown time", null, null));
+    }
+
+    void write(Restore restore, TargetCluster cluster) {
+        if (isNeeded(restore)) {
+            new Marks(cluster).write(name(restore), PackedJson.pack(this));
+        }
+    }
+}

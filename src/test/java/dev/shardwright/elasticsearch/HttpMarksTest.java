@@ -1,0 +1,38 @@
+package dev.shardwright.elasticsearch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class HttpMarksTest extends OneDataServerTest {
+    @Test
+    void storesAnEmptyComponentTemplate() {
+        server.answers(200, SnapshotAnswers.ACKNOWLEDGED);
+        assertThat(acceptedValue(api.putMark("restore-a", "text"))).isNotNull();
+        assertThat(server.sent())
+                .containsExactly("PUT /_component_template/shardwright-restore-a?master_timeout=20s"
+                        + " {\"template\":{},\"_meta\":{\"shardwright_mark\":\"text\"}}");
+    }
+
+    @Test
+    void readsOnlyMarks() {
+        server.answers(200, """
+                {"component_templates": [
+                  {"name": "logs"},
+                  {"name": "shardwright-mine", "component_template": {"_meta": {"owner": "me"}}},
+                  {"name": "shardwright-restore-a", "component_template": {"_meta": {"shardwright_mark": "text"}}}]}
+                """);
+        assertThat(acceptedValue(api.marks())).isEqualTo(Map.of("restore-a", "text"));
+    }
+
+    @Test
+    void onlyAnEmptyListMeansThatThereAreNone() {
+        server.answers(exchange -> TestServer.send(
+                exchange, 200, server.sent().getLast().contains("filter_path") ? "{}" : "{\"component_templates\":[]}"));
+        assertThat(acceptedValue(api.marks())).isEmpty();
+
+        server.answers(200, "{}");
+        assertThat(failure(api.marks()).problem()).isEqualTo(FailureKind.MALFORMED);
+    }
+}

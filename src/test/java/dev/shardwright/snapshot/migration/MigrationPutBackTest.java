@@ -1,0 +1,143 @@
+package dev.shardwright.snapshot.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.Cutover;
+import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.kubernetes.Conditions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A Migration that is created again without its status. */
+class MigrationPutBackTest {
+    private static ControlledMigration migration() {
+        ControlledMigration world = new ControlledMigration("cutover: {move: Proceed, service: {name: search}}");
+        world.stopAfter(36_000);
+        world.storesJson = false;
+        return world;
+    }
+
+    private static ControlledMigration switched() {
+        ControlledMigration world = migration();
+        assertThat(world.migrate() && world.complete()).isTrue();
+        assertThat(world.result()).isEqualTo("True Switched");
+        world.source.changes.clear();
+        return world;
+    }
+
+    /** Its children are gone, so nothing but the marks prevents new ones. */
+    private static String again(ControlledMigration world, PutBack how) {
+        world.children.snapshots.clear();
+        world.children.restores.clear();
+        world.children.repositories.clear();
+        world.putBack(how);
+        world.operator.finish(world::migrate);
+        return world.result();
+    }
+
+    private static boolean usesTarget(ControlledMigration world) {
+        return new TrafficSwitch(world.resource).pointsTo(world.resource.getSpec().target(), world.service);
+    }
+
+    @ParameterizedTest
+    @EnumSource(PutBack.class)
+    void switchedMigrationNeedsNoSourceAndGetsItsServiceBack(PutBack how) {
+        ControlledMigration world = switched();
+        world.source.isUnreachable = true;
+        world.service = Optional.empty();
+        assertThat(again(world, how)).isEqualTo("True Switched");
+        assertThat(world.children.restores).isEmpty();
+        assertThat(usesTarget(world)).isTrue();
+    }
+
+    @Test
+    void switchCanStillBeRolledBack() {
+        ControlledMigration world = switched();
+        again(world, PutBack.FromGit);
+        assertThat(world.move(Cutover.Move.RollBack).migrate()).isTrue();
+        assertThat(world.blocked()).isEmpty();
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("False RolledBack");
+        assertThat(usesTarget(world)).isFalse();
+        assertThat(Conditions.isTrue(world.resource, "Stalled")).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(PutBack.class)
+    void emptyTargetDoesNotGetTheOutdatedSource(PutBack how) {
+        ControlledMigration world = switched();
+        world.target.indices.clear();
+        world.target.marks.clear();
+        world.service = Optional.empty();
+        world.source.indices.values().forEach(world.source::unblockByOthers);
+        assertThat(again(world, how)).isEqualTo("False PutBack");
+        assertThat(world.source.changes).isEmpty();
+        assertThat(world.target.indices).isEmpty();
+        assertThat(world.service).isEmpty();
+    }
+
+    @Test
+    void statusFromBeforeTheSwitchOverwritesNothing() {
+        ControlledMigration world = switched();
+        world.children.restores.keySet().removeIf(name -> name.contains("delta"));
+        world.resource.setStatus(world.written.stream()
+                .filter(status -> status.phase() == MigrationStatus.Phase.CatchUpSnapshotting)
+                .findFirst()
+                .orElseThrow());
+        assertThat(world.migrate()).isTrue();
+        assertThat(world.result()).isEqualTo("True Switched");
+        assertThat(world.children.restores).hasSize(1);
+    }
+
+    @Test
+    void migrationOfAnEarlierVersionGetsItsMarks() {
+        ControlledMigration world = switched();
+        world.source.marks.clear();
+        world.target.marks.clear();
+        world.resource.getMetadata().setAnnotations(Map.of());
+        assertThat(world.complete()).isTrue();
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("True Switched");
+    }
+
+    @Test
+    void copyWithoutCutoverIsNotRepeated() {
+        ControlledMigration world = new ControlledMigration();
+        assertThat(world.migrate() && world.complete()).isTrue();
+        assertThat(again(world, PutBack.FromBackup)).isEqualTo("True AlreadyRestored");
+        assertThat(world.children.snapshots).isEmpty();
+    }
+
+    /** The first resource is lost after each of its requests in turn. The second one meets random faults. */
+    @ParameterizedTest
+    @EnumSource(PutBack.class)
+    void neverCopiesOverTheTargetAndLeavesNoBlockUnreported(PutBack how) {
+        Set<String> results = new TreeSet<>();
+        boolean wasFinished = false;
+        for (int request = 1; !wasFinished; request++) {
+            ControlledMigration world = migration();
+            world.operator.stopAfterRequests(request);
+            wasFinished = world.migrate() && world.complete();
+            boolean usedTarget = usesTarget(world);
+            List<String> blocked = world.blocked();
+            world.foreign.addAll(world.target.indices.keySet());
+            world.operator.disturb(0.05);
+            results.add(again(world, how));
+
+            String story = "request " + request + "\n" + String.join("\n", world.trace);
+            assertThat(world.source.violations).as(story).isEmpty();
+            if (usedTarget) {
+                assertThat(usesTarget(world)).as(story).isTrue();
+                assertThat(world.blocked()).as(story).isEqualTo(blocked);
+                assertThat(world.children.restores).as(story).isEmpty();
+            } else if (!usesTarget(world) && !world.blocked().isEmpty()) {
+                assertThat(world.condition("Stalled").getMessage()).as(story).contains("stay blocked: logs, orders");
+            }
+        }
+        assertThat(results).contains("False PutBack", "True Switched");
+    }
+}

@@ -1,0 +1,175 @@
+package dev.shardwright.snapshot.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotRef;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A Restore that is created again without its status. */
+class RestorePutBackTest {
+    /** More than a Restore of two indices sends. */
+    private static final int REQUESTS = 110;
+
+    private static RestoreWorld world(long seed, String... more) {
+        RestoreWorld world = new RestoreWorld(
+                new CheckedCluster(), seed, Stream.concat(Stream.of("conflict: Overwrite"), Stream.of(more)).toArray(String[]::new));
+        world.stopAfter(36_000);
+        world.storesJson = false;
+        world.storeTwoIndices();
+        world.cluster.add(new FakeIndex("a", "old", 2, Map.of()));
+        return world;
+    }
+
+    /** It has succeeded, and the application has written a document since then. */
+    private static RestoreWorld finished(String... more) {
+        RestoreWorld world = world(1, more);
+        assertThat(world.restore()).isTrue();
+        assertThat(result(world)).isEqualTo("True Verified");
+        world.cluster.indices.get("a").write("new", "n");
+        return world;
+    }
+
+    private static String result(RestoreWorld world) {
+        return world.succeeded().getStatus() + " " + world.succeeded().getReason();
+    }
+
+    private static String again(RestoreWorld world, PutBack how) {
+        world.putBack(how);
+        world.operator.finish(world::restore);
+        return result(world);
+    }
+
+    @ParameterizedTest
+    @EnumSource(PutBack.class)
+    void finishedRestoreKeepsNewerDocuments(PutBack how) {
+        RestoreWorld world = finished();
+        world.cluster.changes.clear();
+        world.cluster.indices.values().forEach(index -> index.remembered = false);
+        assertThat(again(world, how)).isEqualTo("True AlreadyRestored");
+        assertThat(world.cluster.changes).isEmpty();
+        assertThat(world.cluster.indices.get("a").documents).containsKey("new");
+    }
+
+    @Test
+    void restoreWithAnotherNameRollsBackAgain() {
+        RestoreWorld world = finished();
+        world.resource.getMetadata().setName("other");
+        assertThat(again(world, PutBack.FromBackup)).isEqualTo("True Verified");
+        assertThat(world.cluster.indices.get("a").documents).doesNotContainKey("new");
+        world.resource.getMetadata().setName("back");
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("True AlreadyRestored");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FromGit, True Verified", "FromOldBackup, True Verified", "FromBackup, False PutBack"})
+    void onEmptyVolumes(PutBack how, String result) {
+        RestoreWorld world = finished();
+        world.cluster.indices.clear();
+        world.cluster.marks.clear();
+        assertThat(again(world, how)).isEqualTo(result);
+        assertThat(world.cluster.indices).hasSize(how == PutBack.FromBackup ? 0 : 2);
+    }
+
+    @Test
+    void statusFromBeforeTheStartRepeatsNothing() {
+        RestoreWorld world = finished();
+        world.resource.setStatus(world.written.getFirst());
+        world.operator.finish(world::restore);
+        assertThat(result(world)).isEqualTo("True AlreadyRestored");
+    }
+
+    @Test
+    void deletedSnapshotDoesNotTurnTheSuccessIntoAFailure() {
+        RestoreWorld world = finished();
+        world.cluster.snapshots.clear();
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("True AlreadyRestored");
+    }
+
+    @Test
+    void restoreOfTheGlobalStateKeepsTheMarksOfOthers() {
+        RestoreWorld world = world(1);
+        world.resource = RestoreResources.restore("conflict: Overwrite", "includeGlobalState: true");
+        world.cluster.marks.put("restore-other", "{}");
+        world.at(
+                RestoreStatus.Step.Preparing,
+                RestoreFixtures.preparing(Map.of("a", CheckedCluster.identity(world.cluster.indices.get("a"))))
+                        .withMarks(Map.copyOf(world.cluster.marks)));
+        assertThat(world.restore()).isTrue();
+        assertThat(world.cluster.marks).containsOnlyKeys("restore-other", RestoreMark.name(world.resource));
+    }
+
+    @Test
+    void restoreOfAnEarlierVersionGetsItsMarkWhenTheClusterAnswers() {
+        RestoreWorld world = finished();
+        world.cluster.marks.clear();
+        world.resource.getMetadata().setAnnotations(Map.of());
+        world.cluster.isUnreachable = true;
+        world.clock.after(Duration.ofMinutes(5), () -> world.cluster.isUnreachable = false);
+        RestoreStatus before = world.status();
+        assertThat(FinishedWorkflow.isDone(world.resource, 1L)).isFalse();
+        assertThat(world.complete()).isTrue();
+        assertThat(FinishedWorkflow.isDone(world.resource, 1L)).isTrue();
+        assertThat(world.status()).isEqualTo(before);
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("True AlreadyRestored");
+    }
+
+    @ParameterizedTest
+    @EnumSource(PutBack.class)
+    void clusterWithoutMarksIsNotOverwrittenAgain(PutBack how) {
+        RestoreWorld world = world(1);
+        world.cluster.allowsMarks = false;
+        assertThat(world.restore()).isTrue();
+        assertThat(result(world)).isEqualTo("True Verified");
+        assertThat(again(world, how)).isEqualTo("False PutBack");
+        assertThat(world.cluster.restores).isEqualTo(1);
+        assertThat(Conditions.isTrue(world.resource, "Stalled")).isTrue();
+    }
+
+    @Test
+    void roundOfAMigrationDoesNotRunWithoutItsOwner() {
+        RestoreWorld world = world(1);
+        world.resource.getMetadata().setName("move-delta-2");
+        world.resource.setSpec(RestoreSpecBuilder.builder(world.resource.getSpec())
+                .snapshotRef(new SnapshotRef("move-delta-2"))
+                .repositoryRef(new RepositoryRef("move-target"))
+                .build());
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("False PutBack");
+        assertThat(world.cluster.changes).isEmpty();
+    }
+
+    /** The first resource is lost after each of its requests in turn. The second one meets random faults. */
+    @ParameterizedTest
+    @EnumSource(PutBack.class)
+    void restoresAtMostOnceAndLeavesNoTemporaryChange(PutBack how) {
+        Set<String> results = new TreeSet<>();
+        for (int request = 1; request < REQUESTS; request++) {
+            RestoreWorld world = world(request);
+            world.operator.stopAfterRequests(request);
+            world.restore();
+            
+            world.operator.disturb(0.1);
+            results.add(again(world, how));
+            assertThat(world.cluster.restores).as("request %d", request).isLessThanOrEqualTo(1);
+            assertThat(world.cluster.indices.values()).as("request %d", request).allSatisfy(index -> {
+                assertThat(index.open).isTrue();
+                assertThat(index.settings).doesNotContainKey("index.refresh_interval");
+            });
+            
+        }
+        assertThat(results).contains("False PutBack", "True AlreadyRestored");
+    }
+}
