@@ -11,7 +11,9 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** A group of nodes with the same configuration: one StatefulSet. */
 @ValidationRule(
@@ -102,9 +104,12 @@ public record NodePool(
 
         @Size(max = 30)
         @ValidationRule(
-                value = "isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",
-                message = "heap must be a positive quantity, for example 1Gi or 400Mi")
-        @JsonPropertyDescription("Java heap, for example 4Gi. Default: half of the memory limit of the Elasticsearch"
+                value = "(isQuantity(self) && quantity(self).isGreaterThan(quantity('0')))"
+                        + " || self.matches('^[1-9][0-9]{0,6}g$')",
+                message = "heap must be a positive quantity, for example 1Gi or 400Mi, or a size as in -Xmx, for"
+                        + " example 1g or 400m")
+        @JsonPropertyDescription("Java heap, for example 4Gi. As in -Xmx, 4g means 4Gi and 512m means 512Mi. As in"
+                + " Kubernetes, G and M are powers of 1000. Default: half of the memory limit of the Elasticsearch"
                 + " container, at most 31Gi (above that the JVM loses compressed object pointers).")
         String heap,
 
@@ -136,7 +141,11 @@ public record NodePool(
                 + " nodes in replicas.")
         Autoscaling autoscaling) {
 
+    /** For Kubernetes, m means thousandths. With so few digits, that would be less than any heap. */
+    private static final Pattern JVM_SIZE = Pattern.compile("[1-9][0-9]{0,6}[mg]");
+
     public NodePool {
+        heap = heap != null && JVM_SIZE.matcher(heap).matches() ? heap.toUpperCase(Locale.ROOT) + "i" : heap;
         roles = Copies.of(roles);
         config = config == null ? Map.of() : config;
         podTemplate = podTemplate == null ? Map.of() : podTemplate;

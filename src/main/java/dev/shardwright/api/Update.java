@@ -44,7 +44,25 @@ public record Update(
                 "A version of Elasticsearch, for example 9.5.3: the operator checks whether the cluster"
                         + " could be upgraded to it, and changes nothing. The condition Upgradeable has the result: no obstacles"
                         + " found, or what they are and what to do. It is checked again every minute until you remove this field.")
-        String check) {
+        String check,
+
+        @Min(0)
+        @Max(600)
+        @JsonPropertyDescription("How many seconds a node goes on serving requests after its pod was deleted or"
+                + " evicted, so that Services and load balancers can remove it first. Default 15. With 0, it stops at"
+                + " once. The termination grace period of the pods is 120 s plus this time. A change restarts the"
+                + " nodes.")
+        Integer stopDelaySeconds) {
+
+    /** With the default delay. */
+    public Update(
+            Integer maxUnavailable,
+            Integer maxSurge,
+            String restartTrigger,
+            List<OverridableRule> ignoreRules,
+            String check) {
+        this(maxUnavailable, maxSurge, restartTrigger, ignoreRules, check, null);
+    }
 
     public Update {
         maxUnavailable = maxUnavailable == null ? 1 : maxUnavailable;

@@ -93,11 +93,17 @@ if [ -n "${ZONE_KEY:-}" ]; then
     [ -s "$zone_file" ] && break
     sleep 1 # the kubelet brings the entry of a new Kubernetes node within a minute
   done
-  [ -s "$zone_file" ] || fail "the zone of Kubernetes node $NODE_NAME is not known: it needs the label $ZONE_KEY"
+  # Without the operator, a new Kubernetes node gets no entry. Most volumes cannot leave their zone, so the last one is used.
+  last_zone=$data/.shardwright-zone
+  if [ -s "$zone_file" ]; then
+    zone=$(cat "$zone_file")
+  elif ! read -r key zone 2>/dev/null <"$last_zone" || [ "$key" != "$ZONE_KEY" ]; then
+    fail "the zone of Kubernetes node $NODE_NAME is not known: it needs the label $ZONE_KEY, and the operator must be running"
+  fi
   # Whoever may write ConfigMaps must not get further settings in by it.
-  zone=$(cat "$zone_file")
   [[ $zone =~ ^[A-Za-z0-9._-]+$ ]] || fail "the zone of Kubernetes node $NODE_NAME is not the value of a label"
   printf '\nnode.attr.zone: "%s"\n' "$zone" >>"$config"/elasticsearch.yml
+  echo "$ZONE_KEY $zone" >"$last_zone" || true # a full volume must not keep the node from starting
 fi
 
 # The first masters' names count only on a volume without node state, or with the state of a start that this very

@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.cluster.resources.ChildObject;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.DisruptionBudgets;
+import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
 import dev.shardwright.kubernetes.DesiredObject;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -47,13 +48,13 @@ final class ClusterObjects {
                 () -> ConfigMaps.zones(cluster, zones));
     }
 
-    DesiredObject<PodDisruptionBudget> budget(String name, List<String> pools, boolean evictionsAllowed) {
+    DesiredObject<PodDisruptionBudget> budget(String name, List<String> pools, Evictions evictions) {
         return new DesiredObject<>(
                 PodDisruptionBudget.class,
                 origin.namespace(),
                 name,
-                List.of(origin, pools, evictionsAllowed),
-                () -> DisruptionBudgets.of(cluster, name, pools, evictionsAllowed));
+                List.of(origin, pools, evictions),
+                () -> DisruptionBudgets.of(cluster, name, pools, evictions));
     }
 
     /**

@@ -7,14 +7,13 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.PoolTarget;
 import dev.shardwright.cluster.resources.ChildObject.Writer;
 import dev.shardwright.cluster.resources.ChildObjects;
-import dev.shardwright.cluster.resources.DisruptionBudgets;
+import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.DesiredObject;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Optional;
 public final class PlanExecutor {
     private final Applier applier;
     private final KubernetesActions actions;
+    private final BudgetWriter budgets;
     private final ClaimCheck claimCheck;
     private final ElasticsearchSteps elasticsearch;
     private final String registry;
@@ -42,6 +42,7 @@ public final class PlanExecutor {
             String registry) {
         this.applier = applier;
         this.actions = actions;
+        this.budgets = new BudgetWriter(applier, actions);
         this.claimCheck = claimCheck;
         this.elasticsearch = elasticsearch;
         this.registry = registry;
@@ -57,16 +58,12 @@ public final class PlanExecutor {
 
     private List<ApplyFailure> steps(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         if (!plan.mayAct()) {
-            removeShutdowns(cluster, plan);
-            return plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : List.of();
+            return withoutSpec(cluster, seen, plan, credentials);
         }
         PoolObjects pools = new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
         List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
         if (!failures.isEmpty()) {
-            removeShutdowns(cluster, plan);
-            if (plan.mayMaintain()) {
-                failures.addAll(maintain(cluster, seen, plan, credentials));
-            }
+            failures.addAll(withoutSpec(cluster, seen, plan, credentials));
             return List.copyOf(failures);
         }
         Map<String, ApplyFailure> foreign = claimCheck.check(cluster, seen, plan.pools());
@@ -85,7 +82,7 @@ public final class PlanExecutor {
             failures.addAll(foreign.values());
         }
         followSpec(failures, cluster, Writer.AfterPods);
-        budgets(failures, cluster, seen, plan);
+        failures.addAll(budgets.write(cluster, seen, plan));
         boolean stale = failures.stream().anyMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache);
         if (!stale) {
             failures.addAll(actions.execute(cluster, plan.actions()));
@@ -96,17 +93,36 @@ public final class PlanExecutor {
         return List.copyOf(failures);
     }
 
-    private void removeShutdowns(ElasticCluster cluster, Plan plan) {
-        if (!plan.shutdownRemovals().isEmpty()) {
-            elasticsearch.request(ResourceID.fromResource(cluster), plan.shutdownRemovals());
+    /** The steps while the spec is not applied. Kubernetes still evicts pods, and starts them on other hosts. */
+    private List<ApplyFailure> withoutSpec(
+            ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
+        if (!plan.stepsWithoutSpec().isEmpty()) {
+            elasticsearch.request(ResourceID.fromResource(cluster), plan.stepsWithoutSpec());
         }
+        List<ApplyFailure> failures = new ArrayList<>(
+                plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : budgets.update(cluster, seen, plan));
+        if (hasZonesForPods(cluster, seen)) {
+            apply(failures, cluster, new ClusterObjects(cluster).zones(seen.zones()));
+        }
+        return List.copyOf(failures);
+    }
+
+    /** The zones were read for the key in the spec. New pods may still have another key. */
+    private static boolean hasZonesForPods(ElasticCluster cluster, Observation seen) {
+        List<String> keys = seen.statefulSets().stream()
+                .flatMap(set -> PoolStatefulSet.zoneKey(set).stream())
+                .distinct()
+                .toList();
+        return !seen.zones().isEmpty()
+                && keys.size() == 1
+                && keys.getFirst().equals(cluster.getSpec().placement().zoneKey());
     }
 
     /** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
     private List<ApplyFailure> maintain(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         List<ApplyFailure> failures = new ArrayList<>();
         secrets(failures, cluster, credentials);
-        budgets(failures, cluster, seen, plan);
+        failures.addAll(budgets.write(cluster, seen, plan));
         new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry)
                 .withoutBootstrapSettings()
                 .forEach(set -> apply(failures, cluster, seen, set));
@@ -181,23 +197,6 @@ public final class PlanExecutor {
                 failures.addAll(actions.delete(cluster, child.kind(), child.nameFor(cluster)));
             }
         });
-    }
-
-    /** Until Elasticsearch was asked, they do not change: a restart of the operator has no effect on them. */
-    private void budgets(List<ApplyFailure> failures, ElasticCluster cluster, Observation seen, Plan plan) {
-        if (plan.evictionsAllowed().isEmpty()) {
-            return;
-        }
-        List<String> leftovers = seen.statefulSets().stream()
-                .map(Observation::poolOf)
-                .filter(pool -> cluster.getSpec().pool(pool).isEmpty())
-                .toList();
-        Map<String, List<String>> budgets = DisruptionBudgets.pools(cluster, leftovers);
-        // Deletes those of earlier groups first, because Kubernetes does not evict a pod that two budgets select.
-        failures.addAll(actions.deleteOthers(cluster, PodDisruptionBudget.class, budgets.keySet()));
-        ClusterObjects objects = new ClusterObjects(cluster);
-        boolean allowed = plan.evictionsAllowed().get();
-        budgets.forEach((name, pools) -> apply(failures, cluster, objects.budget(name, pools, allowed)));
     }
 
     private void apply(List<ApplyFailure> failures, ElasticCluster cluster, DesiredObject<?> wanted) {

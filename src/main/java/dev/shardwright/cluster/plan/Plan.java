@@ -4,10 +4,12 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  *     operator
  * @param readsShutdowns whether the next polls must read the shutdown registrations; empty if the facts do not show it
  * @param evictionsAllowed whether Kubernetes may evict a node; empty if Elasticsearch was not asked yet
+ * @param down the nodes whose pods have started, but in which Elasticsearch is down
  */
 public record Plan(
         BootstrapDecision bootstrap,
@@ -35,7 +38,17 @@ public record Plan(
         boolean paused,
         boolean nothingLeftBehind,
         Optional<Boolean> readsShutdowns,
-        Optional<Boolean> evictionsAllowed) {
+        Optional<Boolean> evictionsAllowed,
+        Set<String> down) {
+
+    /** Which pods Kubernetes may evict from the pools of one PodDisruptionBudget. */
+    public Evictions evictions(List<String> group) {
+        if (EvictionRule.allowsUnready(
+                nodes.stream().filter(n -> group.contains(n.pool())).toList(), down)) {
+            return Evictions.UNREADY;
+        }
+        return evictionsAllowed.orElse(false) ? Evictions.ONE : Evictions.NONE;
+    }
 
     /** Whether objects may be changed in this reconcile. */
     public boolean mayAct() {
@@ -47,10 +60,15 @@ public record Plan(
         return bootstrap.problem().isEmpty() && bootstrap.state() == BootstrapStatus.State.Complete && !paused;
     }
 
-    /** The steps that are taken even if the spec is not applied: a registered restart keeps a pod unready. */
-    public List<ElasticsearchStep> shutdownRemovals() {
+    /**
+     * The steps that are taken even if the spec is not applied: a registered restart keeps a pod unready, and Kubernetes
+     * still evicts pods.
+     */
+    public List<ElasticsearchStep> stepsWithoutSpec() {
         return elasticsearchSteps.stream()
-                .filter(ElasticsearchStep.ForgetShutdown.class::isInstance)
+                .filter(step -> step instanceof ElasticsearchStep.ForgetShutdown
+                        || (step instanceof ElasticsearchStep.RegisterRestart restart
+                                && MoveRegistration.parse(restart.reason()).isPresent()))
                 .toList();
     }
 
@@ -94,6 +112,6 @@ public record Plan(
                 .filter(n -> n.state() != NodeCondition.State.Member && n.state() != NodeCondition.State.Leaving)
                 .flatMap(n -> n.view().pod().stream())
                 .flatMap(StuckPods::deadlines);
-        return Stream.of(refusals, pods, SecureSettingsReload.deadlines(seen)).flatMap(moments -> moments);
+        return Stream.of(refusals, pods, SecureSettingsReload.deadlines(seen), MoveRegistration.deadlines(seen)).flatMap(moments -> moments);
     }
 }

@@ -3,17 +3,14 @@ package dev.shardwright.cluster.plan;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.Revision;
-import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +72,9 @@ public final class Planner {
             steps.addAll(votes.steps());
             steps.addAll(ShutdownPlanner.additions(nodes));
         }
+        if (!paused) {
+            steps.addAll(MoveRegistration.additions(s));
+        }
         steps.addAll(ShutdownPlanner.removals(s, nodes));
         return new Plan(
                 bootstrap,
@@ -86,7 +86,8 @@ public final class Planner {
                 paused,
                 nothingLeftBehind(s),
                 ShutdownPlanner.mustBeRead(s, nodes),
-                evictionsAllowed(cluster, seen, now));
+                EvictionRule.allowsOne(s, mayAct ? nodes : List.of()),
+                EvictionRule.down(s));
     }
 
     private static boolean nothingLeftBehind(PlanContext s) {
@@ -108,23 +109,5 @@ public final class Planner {
                 .filter(rule -> rule != OverridableRule.UpgradeBlocked) // of no single node, see UpgradeRule
                 .map(rule -> NodeRule.valueOf(rule.name()));
         return Stream.concat(inSpec, off.stream()).collect(Collectors.toSet());
-    }
-
-    /** Evictions are allowed only if the cluster is known to be healthy. */
-    private static Optional<Boolean> evictionsAllowed(ElasticCluster cluster, Observation seen, Instant now) {
-        boolean notAsked = seen.elasticsearch().equals(ElasticsearchFacts.NONE)
-                && !seen.statefulSets().isEmpty();
-        if (notAsked || seen.elasticsearch().isShortOutage(now, GRACE_PERIOD)) {
-            return Optional.empty();
-        }
-        return Optional.of(seen.elasticsearch()
-                .fresh(now, BootstrapView.FRESH)
-                .map(ElasticsearchFacts.Known::health)
-                .filter(h -> h.status() == ClusterHealth.Status.GREEN
-                        || (h.status() == ClusterHealth.Status.YELLOW
-                                && cluster.getSpec().totalReplicas() == 1))
-                .filter(h -> h.numberOfNodes() >= cluster.getSpec().totalReplicas())
-                .filter(h -> DeletedVolumes.inUse(seen).isEmpty())
-                .isPresent());
     }
 }

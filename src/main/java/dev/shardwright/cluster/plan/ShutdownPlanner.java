@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Registers restarts if the version has the node shutdown API, and removes the registrations later. */
 final class ShutdownPlanner {
-    private static final String REASON = "shardwright: rolling restart";
+    static final String REASON = "shardwright: rolling restart";
 
     private ShutdownPlanner() {}
 
@@ -61,7 +61,7 @@ final class ShutdownPlanner {
      * a pod is not ready. Empty if the facts do not show it.
      */
     static Optional<Boolean> mustBeRead(PlanContext s, List<NodePlan> plans) {
-        if (s.nodes().stream().anyMatch(NodeView::isListedButUnready)) {
+        if (s.nodes().stream().anyMatch(n -> n.isListedButUnready() || MoveRegistration.neededBy(n, s).isPresent())) {
             return Optional.of(true);
         }
         return s.facts().map(known -> !ours(s).isEmpty() || !additions(plans).isEmpty());
@@ -69,11 +69,19 @@ final class ShutdownPlanner {
 
     /** Readiness does not count for a node that is back: its readiness port opens only when the registration is gone. */
     private static boolean isInProgress(Shutdowns.Entry entry, PlanContext s, List<NodePlan> plans) {
+        Optional<MoveRegistration> move = MoveRegistration.parse(entry.reason());
+        if (move.filter(m -> !m.isAwaited(s)).isPresent()) {
+            return false;
+        }
         Optional<NodePlan> plan =
                 plans.stream().filter(p -> RestartRules.isOf(entry, p.view())).findFirst();
         if (plan.isPresent()) {
             boolean about = plan.get().intent() == Restart && plan.get().passed(NodeRule.VotingConfigurationChanging);
             return about || !runsInItsPod(plan.get());
+        }
+        if (move.isPresent()) {
+            // If Elasticsearch lists the node with another ID, it has another volume.
+            return s.node(move.get().node()).flatMap(NodeView::member).isEmpty();
         }
         // Elasticsearch does not list the node with its current pod. It may still be restarting while a node
         // that belongs to the cluster is missing.

@@ -44,7 +44,7 @@ public final class ChildObjects {
             planned(
                     PodDisruptionBudget.class,
                     Names.disruptionBudget(CLUSTER, POOL),
-                    "How many nodes may be evicted. One for all pools that share a role"),
+                    "How many nodes may be evicted. One for all pools that share a role. All data roles count as one"),
             spec(
                     Writer.BeforePods,
                     ServiceAccount.class,

@@ -2,27 +2,36 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodeRole;
+import dev.shardwright.kubernetes.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Pools that share a role form a group with one PodDisruptionBudget. Kubernetes refuses every eviction of a pod that
- * two budgets select, so one budget for each role would only work if no pool had two roles.
+ * two budgets select, so one budget for each role would only work if no pool had two roles. All data roles count as one,
+ * because the copies of a shard can be in different tiers.
  */
 final class DisruptionGroups {
     private DisruptionGroups() {}
 
-    /** All groups, by the name of their first pool. */
-    static Map<String, List<NodePool>> groups(ElasticClusterSpec spec) {
-        List<List<NodePool>> groups = new ArrayList<>();
-        for (NodePool pool : spec.nodePools()) {
-            List<NodePool> merged = new ArrayList<>(List.of(pool));
+    /**
+     * The pools of all groups, by the name of their first pool in the spec.
+     *
+     * @param running the labels of pods and pod templates: their pool or their roles may not be in the spec any more
+     */
+    static Map<String, List<String>> groups(ElasticClusterSpec spec, List<Map<String, String>> running) {
+        Map<String, Set<NodeRole>> roles = roles(spec, running);
+        List<List<String>> groups = new ArrayList<>();
+        for (String pool : roles.keySet()) {
+            List<String> merged = new ArrayList<>(List.of(pool));
             groups.removeIf(group -> {
-                boolean related = group.stream().anyMatch(other -> shareRole(other, pool));
+                boolean related = group.stream().anyMatch(other -> shareRole(roles.get(other), roles.get(pool)));
                 if (related) {
                     merged.addAll(group);
                 }
@@ -30,19 +39,39 @@ final class DisruptionGroups {
             });
             groups.add(merged);
         }
-        Map<String, List<NodePool>> named = new HashMap<>();
-        for (List<NodePool> group : groups) {
-            List<NodePool> sorted =
-                    group.stream().sorted(Comparator.comparing(NodePool::name)).toList();
-            named.put(sorted.getFirst().name(), sorted);
+        Map<String, List<String>> named = new TreeMap<>();
+        for (List<String> group : groups) {
+            List<String> sorted = group.stream().sorted().toList();
+            named.put(
+                    sorted.stream()
+                            .filter(pool -> spec.pool(pool).isPresent())
+                            .findFirst()
+                            .orElse(sorted.getFirst()),
+                    sorted);
         }
         return named;
     }
 
-    private static boolean shareRole(NodePool a, NodePool b) {
-        if (a.roles().isEmpty() && b.roles().isEmpty()) {
-            return true;
+    private static Map<String, Set<NodeRole>> roles(ElasticClusterSpec spec, List<Map<String, String>> running) {
+        Map<String, Set<NodeRole>> roles = new TreeMap<>();
+        for (NodePool pool : spec.nodePools()) {
+            Set<NodeRole> ofPool = roles.computeIfAbsent(pool.name(), name -> EnumSet.noneOf(NodeRole.class));
+            pool.roles().forEach(role -> ofPool.add(role.holdsShards() ? NodeRole.DATA : role));
         }
-        return !Collections.disjoint(a.roles(), b.roles());
+        running.stream().filter(labels -> labels.containsKey(Labels.POOL)).forEach(labels -> {
+            Set<NodeRole> ofPool =
+                    roles.computeIfAbsent(labels.get(Labels.POOL), name -> EnumSet.noneOf(NodeRole.class));
+            if (labels.containsKey(Labels.MASTER_ELIGIBLE)) {
+                ofPool.add(NodeRole.MASTER);
+            }
+            if (labels.containsKey(Labels.HOLDS_SHARDS)) {
+                ofPool.add(NodeRole.DATA);
+            }
+        });
+        return roles;
+    }
+
+    private static boolean shareRole(Set<NodeRole> a, Set<NodeRole> b) {
+        return (a.isEmpty() && b.isEmpty()) || !Collections.disjoint(a, b);
     }
 }

@@ -31,7 +31,7 @@ final class LastInitContainer {
                 .orElseThrow();
         Container elasticsearch = ElasticsearchContainer.in(merged.getSpec()).orElseThrow();
         Container last = new ContainerBuilder()
-                .withName(script.replaceFirst("[.]sh$", ""))
+                .withName(name(script))
                 .withImage(elasticsearch.getImage())
                 .withImagePullPolicy(elasticsearch.getImagePullPolicy())
                 .withCommand("bash", PodPaths.REVISION + "/" + script)
@@ -48,5 +48,10 @@ final class LastInitContainer {
                 .addToInitContainers(last)
                 .endSpec()
                 .build();
+    }
+
+    /** The name of the container that runs a script. */
+    static String name(String script) {
+        return script.replaceFirst("[.]sh$", "");
     }
 }

@@ -46,9 +46,8 @@ public final class PodFiles {
             files.put("ready.sh", READY);
             files.put("scheme", cluster.getSpec().http().tls().enabled() ? "https" : "http");
         }
-        if (StopHook.isNeeded(cluster.getSpec().version())) {
-            files.put(StopHook.SCRIPT, STOP);
-        }
+        files.put(StopHook.SCRIPT, STOP);
+        files.put(StopHook.OPTIONS, StopHook.options(cluster, pool));
         if (KeystoreCheck.repositoriesArePlugins(cluster.getSpec().version())) {
             files.put(KeystoreCheck.SCRIPT, CHECK_KEYSTORE);
         }

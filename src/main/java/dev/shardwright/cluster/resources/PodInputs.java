@@ -39,7 +39,8 @@ public record PodInputs(
         Integer secureSettingsGeneration,
         String restartTrigger,
         List<String> plugins,
-        PodUser podUser) {
+        PodUser podUser,
+        Integer stopDelaySeconds) {
 
     /**
      * The settings for the pods of a pool.
@@ -64,7 +65,8 @@ public record PodInputs(
                 secureSettings.isPresent() ? secureSettings.getAsInt() : null,
                 spec.update().restartTrigger(),
                 spec.plugins(),
-                spec.podUser() == PodUser.Image ? null : spec.podUser());
+                spec.podUser() == PodUser.Image ? null : spec.podUser(),
+                spec.update().stopDelaySeconds());
     }
 
     /** The name of the pool's revision: ten hexadecimal digits. */

@@ -22,15 +22,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The pod template of a pool, without the podTemplate of the user. */
 final class PodTemplate {
+    /** The variable of the prepare container that has placement.zoneKey. */
+    static final String ZONE_KEY = "ZONE_KEY";
+
     /** The user of the official image. Its configuration files are readable for group 0. */
     private static final long USER = 1000;
 
     private static final long GROUP = 0;
-    private static final long SHUTDOWN_SECONDS = 120;
     private static final Quantity SMALL_CPU = new Quantity("50m");
+    private static final Quantity SMALL_MEMORY_LIMIT = new Quantity("512Mi");
 
     private PodTemplate() {}
 
@@ -61,7 +65,7 @@ final class PodTemplate {
                         Names.serviceAccount(cluster.getMetadata().getName()))
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
-                .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
+                .withTerminationGracePeriodSeconds(StopHook.gracePeriodSeconds(cluster))
                 .withAffinity(Spreading.affinity(cluster))
                 .withTopologySpreadConstraints(Spreading.overZones(cluster, pool))
                 .withNewSecurityContext()
@@ -129,7 +133,7 @@ final class PodTemplate {
         }
         String zoneKey = cluster.getSpec().placement().zoneKey();
         if (zoneKey != null) {
-            env.add(new EnvVar("ZONE_KEY", zoneKey, null));
+            env.add(new EnvVar(ZONE_KEY, zoneKey, null));
         }
         return new ContainerBuilder()
                 .withName(Names.PREPARE_CONTAINER)
@@ -213,23 +217,40 @@ final class PodTemplate {
     /**
      * The resources of an init container. The tools of Elasticsearch start their own JVM, so it needs this much memory.
      * It has the same other limits as Elasticsearch, because a ResourceQuota can require them from each container.
+     * Init containers count for a LimitRange and for the class Guaranteed, so their requests follow those of
+     * Elasticsearch. They run before it, so the same request reserves nothing more on the host.
      */
     private static ResourceRequirements small(ResourceRequirements elasticsearch) {
         ResourceRequirementsBuilder small = new ResourceRequirementsBuilder()
                 .addToRequests("cpu", SMALL_CPU)
                 .addToRequests("memory", new Quantity("128Mi"))
-                .addToLimits("memory", new Quantity("512Mi"));
+                .addToLimits("memory", SMALL_MEMORY_LIMIT);
         Quantity cpu = elasticsearch.getLimits().get("cpu");
         if (cpu != null) {
-            small.addToLimits("cpu", cpu);
-            if (Quantities.isMore(SMALL_CPU.toString(), cpu.toString())) {
-                small.addToRequests("cpu", cpu);
-            }
+            small.addToLimits("cpu", cpu).addToRequests("cpu", requested(elasticsearch, "cpu"));
+        }
+        boolean guaranteed = cpu != null && isAtLimit(elasticsearch, "cpu") && isAtLimit(elasticsearch, "memory");
+        if (guaranteed
+                || Quantities.isAtLeast(requested(elasticsearch, "memory").toString(), SMALL_MEMORY_LIMIT.toString())) {
+            small.addToRequests("memory", SMALL_MEMORY_LIMIT);
         }
         Quantity disk = elasticsearch.getLimits().get("ephemeral-storage");
         if (disk != null) {
             small.addToLimits("ephemeral-storage", disk);
         }
         return small.build();
+    }
+
+    /** The request for a resource that has a limit. Without one, Kubernetes uses the limit. */
+    private static Quantity requested(ResourceRequirements resources, String name) {
+        return Optional.ofNullable(resources.getRequests())
+                .map(requests -> requests.get(name))
+                .orElse(resources.getLimits().get(name));
+    }
+
+    private static boolean isAtLimit(ResourceRequirements resources, String name) {
+        return Quantities.isSame(
+                requested(resources, name).toString(),
+                resources.getLimits().get(name).toString());
     }
 }

@@ -8,6 +8,8 @@ import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 
 /** The two Services of a cluster. */
 public final class Services {
@@ -29,6 +31,8 @@ public final class Services {
                 .withPort(Names.TRANSPORT_PORT)
                 .withTargetPort(new IntOrString(Names.TRANSPORT_PORT))
                 .endPort()
+                // The operator connects to pod addresses, and a service mesh uses mutual TLS only for declared ports.
+                .addToPorts(httpPort(cluster))
                 .endSpec()
                 .build();
     }
@@ -44,13 +48,17 @@ public final class Services {
                 .withNewSpec()
                 .withType(wanted.type().name())
                 .withSelector(Labels.selector(name))
-                .addNewPort()
+                .withPorts(httpPort(cluster))
+                .endSpec()
+                .build();
+    }
+
+    private static ServicePort httpPort(ElasticCluster cluster) {
+        return new ServicePortBuilder()
                 .withName(cluster.getSpec().http().tls().enabled() ? "https" : "http")
                 .withProtocol("TCP")
                 .withPort(Names.HTTP_PORT)
                 .withTargetPort(new IntOrString(Names.HTTP_PORT))
-                .endPort()
-                .endSpec()
                 .build();
     }
 }

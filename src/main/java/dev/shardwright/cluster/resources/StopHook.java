@@ -2,28 +2,72 @@ package dev.shardwright.cluster.resources;
 
 import static dev.shardwright.cluster.resources.ProtectedPodFields.each;
 
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The preStop hook that stops a node which has never been ready. Its launcher does not pass SIGTERM on: see stop.sh. */
+/**
+ * The preStop hook. It delays the stop until the node has left the Service, and stops a node which has never been ready:
+ * see stop.sh.
+ */
 final class StopHook {
     static final String SCRIPT = "stop.sh";
+    static final String OPTIONS = "stop.options";
+
+    private static final int DEFAULT_DELAY_SECONDS = 15;
+    private static final long SHUTDOWN_SECONDS = 120;
 
     private StopHook() {}
 
+    /** The time of the hook counts as part of the grace period. */
+    static long gracePeriodSeconds(ElasticCluster cluster) {
+        return SHUTDOWN_SECONDS + delayInSpec(cluster).orElse(DEFAULT_DELAY_SECONDS);
+    }
+
+    /** What the script reads: the delay, the Service of the clients, and the process that needs SIGTERM. */
+    static String options(ElasticCluster cluster, NodePool pool) {
+        return delaySeconds(cluster, pool) + " " + Names.httpService(cluster.getMetadata().getName()) + " "
+                + (launcherMayIgnoreSignal(cluster.getSpec().version()) ? "server" : "launcher") + "\n";
+    }
+
+    /** Why the grace period of a podTemplate does not fit the delay in the spec; empty if it does. */
+    static Optional<String> conflict(ElasticCluster cluster, PodSpec pod) {
+        Long grace = pod.getTerminationGracePeriodSeconds();
+        return delayInSpec(cluster)
+                .filter(delay -> grace != null && grace > 0 && grace <= delay)
+                .map(delay -> "terminationGracePeriodSeconds: " + grace + " s end before Elasticsearch begins to stop,"
+                        + " because update.stopDelaySeconds is " + delay + ". Remove it, or raise it");
+    }
+
+    /** The default leaves at least half of the grace period of a podTemplate to Elasticsearch. */
+    private static long delaySeconds(ElasticCluster cluster, NodePool pool) {
+        long most = pool.podTemplate().get("spec") instanceof Map<?, ?> pod
+                        && pod.get("terminationGracePeriodSeconds") instanceof Number grace
+                ? Math.max(0, grace.longValue() / 2)
+                : DEFAULT_DELAY_SECONDS;
+        return delayInSpec(cluster).map(Integer::longValue).orElse(Math.min(most, DEFAULT_DELAY_SECONDS));
+    }
+
+    private static Optional<Integer> delayInSpec(ElasticCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().update().stopDelaySeconds());
+    }
+
     /**
-     * Whether pods of a version get the hook. 8.19.21 and 9.5.3 need it, and 8.15.0 and 8.19.0 do not. Patches of the minor
-     * versions between them are not known, and the script does nothing where it is not needed.
+     * 8.19.21 and 9.5.3 do, and 8.15.0 and 8.19.0 do not. Patches of the minor versions between them are not known, and
+     * the script sends no signal where it is not needed.
      */
-    static boolean isNeeded(String version) {
+    private static boolean launcherMayIgnoreSignal(String version) {
         return ElasticVersion.parse(version).map(v -> v.atLeast(8, 15)).orElse(true);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -96,9 +97,8 @@ class DesiredObjectsTest {
         List<PodDisruptionBudget> budgets = budgets(tiers, List.of(), true);
         assertThat(budgets.stream().map(DesiredObjectsTest::pools))
                 .containsExactlyInAnyOrder(
-                        List.of("bridge", "ml", "warm"),
+                        List.of("bridge", "hot", "ml", "warm"),
                         List.of("coord-a", "coord-b"),
-                        List.of("hot"),
                         List.of("master"));
         assertThat(budgets).extracting(b -> b.getMetadata().getName()).doesNotHaveDuplicates();
     }
@@ -110,8 +110,11 @@ class DesiredObjectsTest {
     }
 
     private static List<PodDisruptionBudget> budgets(ElasticCluster of, List<String> leftovers, boolean allowed) {
-        return DisruptionBudgets.pools(of, leftovers).entrySet().stream()
-                .map(budget -> DisruptionBudgets.of(of, budget.getKey(), budget.getValue(), allowed))
+        List<Map<String, String>> running =
+                leftovers.stream().map(pool -> Map.of(Labels.POOL, pool)).toList();
+        return DisruptionBudgets.pools(of, running).entrySet().stream()
+                .map(budget -> DisruptionBudgets.of(
+                        of, budget.getKey(), budget.getValue(), allowed ? Evictions.ONE : Evictions.NONE))
                 .toList();
     }
 
@@ -131,6 +134,10 @@ class DesiredObjectsTest {
         assertThat(nodes.getMetadata().getName()).isEqualTo("es-nodes");
         assertThat(nodes.getSpec().getClusterIP()).isEqualTo("None");
         assertThat(nodes.getSpec().getPublishNotReadyAddresses()).isTrue();
+        assertThat(nodes.getSpec().getPorts())
+                .as("a service mesh uses mutual TLS only for declared ports")
+                .extracting(port -> port.getName() + " " + port.getPort())
+                .containsExactly("transport 9300", "https 9200");
     }
 
     /** ECK #8812, #5718: the operator overwrote the fields of a load balancer controller in an endless loop. */

@@ -219,6 +219,25 @@ class PrepareScriptTest {
         assertThat(yml()).contains("\nnode.attr.zone: \"z-1\"\n");
     }
 
+    /** The operator is down, so the ConfigMap does not have the new host. */
+    @Test
+    void zoneOfTheVolumeIsUsedOnAnUnknownHost() throws Exception {
+        new ScriptInFolder(root, "prepare.sh").command("sleep", "exit 0");
+        environment.put("PATH", root + "/commands:" + System.getenv("PATH"));
+        environment.put("ZONE_KEY", "topology.kubernetes.io/zone");
+        assertThat(runFailing()).contains("the zone of Kubernetes node n1 is not known", "operator");
+        Files.createDirectories(root.resolve("mnt/shardwright/zones"));
+        Files.writeString(root.resolve("mnt/shardwright/zones/n1"), "z-1");
+        run();
+        Files.writeString(root.resolve("mnt/shardwright/zones/n1"), "z-2");
+        run();
+        environment.put("NODE_NAME", "n2");
+        assertThat(run()).contains("\"data\":\"empty\"");
+        assertThat(yml()).contains("\nnode.attr.zone: \"z-2\"\n");
+        environment.put("ZONE_KEY", "topology.kubernetes.io/region");
+        assertThat(runFailing()).contains("the zone of Kubernetes node n2 is not known");
+    }
+
     /** Zones and names come from ConfigMaps. More users may have write access to ConfigMaps than to pods. */
     @Test
     void configMapCannotInjectSettings() throws Exception {

@@ -4,6 +4,7 @@ import dev.shardwright.cluster.resources.PodFiles.PodScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +22,7 @@ record ScriptInFolder(Path root, String name) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment()
                 .put("TMPDIR", Files.createDirectories(root.resolve("tmp")).toString());
+        builder.environment().merge("PATH", root + "/commands", (path, first) -> first + ":" + path);
         return builder.redirectErrorStream(true)
                 .redirectOutput(root.resolve("output").toFile())
                 .start()
@@ -29,6 +31,12 @@ record ScriptInFolder(Path root, String name) {
 
     String output() throws IOException {
         return Files.readString(root.resolve("output"));
+    }
+
+    /** Replaces a command that the script calls. */
+    void command(String command, String body) throws IOException {
+        Files.setPosixFilePermissions(
+                write("commands/" + command, "#!/bin/bash\n" + body + "\n"), PosixFilePermissions.fromString("rwx------"));
     }
 
     /** Writes a file below the folder. */

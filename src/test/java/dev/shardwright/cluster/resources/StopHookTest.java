@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StopHookTest {
@@ -32,8 +34,24 @@ class StopHookTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"7.17.29", "8.5.0", "8.11.3"})
-    void earlierVersionsHaveNoHook(String version) {
-        assertThat(RenderedPod.of(version, "").elasticsearch().getLifecycle()).isNull();
+    void earlierVersionsOnlyWait(String version) {
+        RenderedPod pod = RenderedPod.of(version, "");
+        assertThat(command(pod.elasticsearch().getLifecycle())).containsExactly("bash", SCRIPT);
+        assertThat(pod.file("stop.options")).contains("15 es-http launcher\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 120", "200, 320"})
+    void gracePeriodCoversTheDelay(int delay, long grace) {
+        RenderedPod pod = RenderedPod.of("9.5.3", "", "update: {stopDelaySeconds: " + delay + "}", OptionalInt.empty());
+        assertThat(pod.file("stop.options")).contains(delay + " es-http server\n");
+        assertThat(pod.template().getSpec().getTerminationGracePeriodSeconds()).isEqualTo(grace);
+    }
+
+    @Test
+    void defaultDelayLeavesHalfOfAShortGracePeriodToElasticsearch() {
+        RenderedPod pod = RenderedPod.of("9.5.3", "podTemplate: {spec: {terminationGracePeriodSeconds: 10}}");
+        assertThat(pod.file("stop.options")).contains("5 es-http server\n");
     }
 
     @Test

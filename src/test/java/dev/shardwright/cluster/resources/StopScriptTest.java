@@ -57,6 +57,7 @@ class StopScriptTest {
         proc = Files.createDirectories(root.resolve("proc"));
         Files.createSymbolicLink(proc.resolve("self"), Path.of("/proc/self"));
         script = new ScriptInFolder(root, "stop.sh");
+        script.write("mnt/shardwright/revision/stop.options", "0 es-http server\n");
     }
 
     @AfterEach
@@ -107,6 +108,81 @@ class StopScriptTest {
         assertThat(script.run("bash", "-c", hook, "two words")).isEqualTo(7);
         assertThat(script.output()).isEqualTo("two words\n");
         assertThat(server.waitFor()).isEqualTo(TERMINATED);
+    }
+
+    @Test
+    void nodeThatServesWaitsForTheDelay() throws Exception {
+        Process server = inContainer(jvm(MONITOR, SERVER));
+        serving("server");
+        assertThat(script.run("false")).isOne();
+        assertThat(root.resolve("slept")).hasContent("15");
+        assertGotNoSignal(server);
+    }
+
+    /** Their servers do not have the thread, although they listen to the launcher. */
+    @Test
+    void earlierVersionsWaitAndGetNoSignal() throws Exception {
+        Process server = inContainer(jvm(WORKER, SERVER));
+        serving("launcher");
+        assertThat(script.run()).isZero();
+        assertThat(root.resolve("slept")).hasContent("15");
+        assertGotNoSignal(server);
+    }
+
+    @Test
+    void nodeThatWasNeverReadyDoesNotWait() throws Exception {
+        Process server = inContainer(jvm(WORKER, SERVER));
+        serving("server");
+        assertThat(script.run()).isZero();
+        assertThat(root.resolve("slept")).doesNotExist();
+        assertThat(server.waitFor()).isEqualTo(TERMINATED);
+    }
+
+    @Test
+    void nodeWithoutHttpPortDoesNotWait() throws Exception {
+        serving("launcher");
+        script.write("proc/net/tcp6", "0: 0000:2454 0000:0000 0A 0\n1: 0100:A000 0200:23F0 01 0\n");
+        assertThat(script.run()).isZero();
+        assertThat(root.resolve("slept")).doesNotExist();
+    }
+
+    @Test
+    void nodeWithoutMasterDoesNotWaitButASlowOneDoes() throws Exception {
+        serving("launcher");
+        script.write("mnt/shardwright/revision/ready.sh", "exit 1");
+        assertThat(script.run()).isZero();
+        assertThat(root.resolve("slept")).doesNotExist();
+        script.write("mnt/shardwright/revision/ready.sh", "exit 28");
+        assertThat(script.run()).isZero();
+        assertThat(root.resolve("slept")).hasContent("15");
+    }
+
+    @Test
+    void delayEndsWhenTheServiceIsDeleted() throws Exception {
+        serving("launcher");
+        script.command("sleep", "exec tail -f /dev/null");
+        script.command("getent", "[ \"$2\" = kubernetes.default ] || exit 2");
+        assertThat(script.run()).isZero();
+    }
+
+    @Test
+    void delayGoesOnWhileDnsFails() throws Exception {
+        serving("launcher");
+        Path asked = root.resolve("asked");
+        script.command("getent", "echo >>" + asked + "; exit 2");
+        script.command(
+                "sleep",
+                "[ $1 != 1 ] || exit 0; until [ $(wc -l <" + asked + ") -gt 6 ]; do :; done; echo $1 >" + root + "/slept");
+        assertThat(script.run()).isZero();
+        assertThat(root.resolve("slept")).hasContent("15");
+    }
+
+    /** The HTTP port is open, all names exist, and a sleep is only recorded. */
+    private void serving(String stoppedBy) throws IOException {
+        script.write("mnt/shardwright/revision/stop.options", "15 es-http " + stoppedBy + "\n");
+        script.write("proc/net/tcp6", "   0: 00000000:23F0 00000000:0000 0A 00000000:00000000\n");
+        script.command("getent", "exit 0");
+        script.command("sleep", "[ $1 = 1 ] || echo $1 >" + root + "/slept");
     }
 
     private static void assertGotNoSignal(Process process) throws IOException, InterruptedException {
