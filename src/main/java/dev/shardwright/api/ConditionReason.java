@@ -76,8 +76,39 @@ public enum ConditionReason implements Reason {
     NodesUnschedulable(
             Stalled,
             "True",
-            "a pod could not be scheduled for 30 s",
+            "a pod could not be scheduled for ten minutes. Before that, an autoscaler may still add a host",
             "check capacity, taints, `placement.spread: Required` with too few hosts, and volumes on a lost host"),
+    VolumeUnavailable(
+            Stalled,
+            "True",
+            "the volume of a node could not be created, attached or mounted for ten minutes; the message quotes the events",
+            "see [volumes that are not available](runbooks/NodesMissing.md#what-to-do)"),
+    VolumeResizeFailed(
+            Stalled,
+            "True",
+            "the storage driver cannot enlarge a volume to `storage.size`; the message quotes it",
+            "correct the cause, or [take the size back](operations.md#volumes-that-do-not-grow)"),
+    PodsNotTerminating(
+            Stalled,
+            "True",
+            "a pod still exists five minutes after its grace period, usually because its host is unreachable",
+            "start the host again. If it is certain that it is off, delete its Node or give it the taint `node.kubernetes.io/out-of-service`"),
+    ShardsNotAllocated(
+            Stalled,
+            "True",
+            "the cluster is red or a change waits for shards, and Elasticsearch does not allocate them: because of a setting, a filter,"
+                    + " a disk watermark, too many failures, or because no copy is left",
+            "the message names the setting, or quotes the allocation explanation. See [ShardsStuck](runbooks/ShardsStuck.md)"),
+    WritesBlocked(
+            Stalled,
+            "True",
+            "Elasticsearch refuses writes: a disk has exceeded the flood-stage watermark, or a setting makes the cluster read-only",
+            "[free or add disk space](runbooks/DiskFull.md), or remove the setting that the message names"),
+    NoProgress(
+            Stalled,
+            "True",
+            "the cluster does not match its spec or does not answer, and has made no [progress](operations.md#when-a-wait-becomes-stalled) for 14 minutes",
+            "the message says what it waits for"),
     NodesNotReady(
             Stalled,
             "True",
@@ -145,6 +176,16 @@ public enum ConditionReason implements Reason {
             "False",
             "before the first node is upgraded, the operator checks whether the cluster can run the new version",
             "wait a few seconds"),
+    PodsPending(
+            Stalled,
+            "False",
+            "pods wait for a host, a volume or an image. This often ends by itself, for example when an autoscaler adds a host",
+            "see the message. After ten minutes, `Stalled` is True"),
+    ActionRecommended(
+            Stalled,
+            "False",
+            "nothing blocks the operator, but something needs attention: a certificate, disk space, or replicas that Elasticsearch does not allocate",
+            "see the message"),
     NoActionNeeded(Stalled, "False", "there is no problem, or the operator is working on it", "no action needed"),
 
     AllNodesReady(

@@ -18,6 +18,7 @@ import dev.shardwright.cluster.observation.CreationFailures;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
 import dev.shardwright.cluster.observation.ExternalState;
 import dev.shardwright.cluster.observation.KubernetesNodes;
+import dev.shardwright.cluster.observation.ObjectEvents;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.observation.PendingDeletions;
@@ -151,9 +152,10 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         kibanas = new ClusterResources<>(Kibana.class, context);
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
         CreationFailures creationFailures = new CreationFailures(context, caches);
+        ObjectEvents events = new ObjectEvents(context, caches);
         PendingDeletions expectations = new PendingDeletions();
         ExternalState externalState =
-                new WatchedExternalState(creationFailures, userSecrets, kubernetesNodes, monitor, upgrades);
+                new WatchedExternalState(creationFailures, events, userSecrets, kubernetesNodes, monitor, upgrades);
         KubernetesApi api = new ClientKubernetesApi(client);
         watches = new ClusterWatches(monitor, certificates, upgrades, loader(api), caches, directory);
         applier = new Applier(api, caches);
@@ -168,6 +170,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         reconciliation = new Reconciliation(this::credentials, executor, this::plan);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(caches.sources());
         sources.add(creationFailures.source());
+        sources.addAll(events.sources());
         sources.add(repositories.source());
         sources.add(kibanas.source());
         sources.add(lifecycles.source());

@@ -31,6 +31,7 @@ final class ClusterJson {
             Optional<String> masterNode,
             Map<String, Node> nodes,
             Metadata metadata,
+            Optional<Blocks> blocks,
             Optional<RoutingTable> routingTable) {
         /** The value for a cluster that has no UUID yet. */
         private static final String NOT_FORMED = "_na_";
@@ -54,7 +55,8 @@ final class ClusterJson {
                     masterNode.map(id -> nodes.get(id).name),
                     members,
                     metadata.clusterCoordination.lastCommittedConfig,
-                    metadata.clusterCoordination.votingConfigExclusions);
+                    metadata.clusterCoordination.votingConfigExclusions,
+                    blocks.map(Blocks::ofWrites).orElse(WriteBlocks.NONE));
         }
 
         ClusterState withShards() {
@@ -65,6 +67,27 @@ final class ClusterJson {
                     routingTable
                             .orElseThrow(() -> new MalformedAnswerException("routing_table is missing"))
                             .copies(names));
+        }
+    }
+
+    /** Blocks by their numbers, which are the same in all versions. The filter removes sections without such blocks. */
+    record Blocks(Optional<Map<String, JsonNode>> global, Optional<Map<String, JsonNode>> indices) {
+        static final String FILTER = "blocks.global.*.retryable,blocks.indices.*.12.retryable";
+
+        private static final String FLOOD_STAGE = "12";
+        private static final Map<String, String> SETTINGS =
+                Map.of("6", "cluster.blocks.read_only", "13", "cluster.blocks.read_only_allow_delete");
+
+        WriteBlocks ofWrites() {
+            return new WriteBlocks(
+                    indices.orElse(Map.of()).entrySet().stream()
+                            .filter(index -> index.getValue().has(FLOOD_STAGE))
+                            .map(Map.Entry::getKey)
+                            .toList(),
+                    global.orElse(Map.of()).keySet().stream()
+                            .filter(SETTINGS::containsKey)
+                            .map(SETTINGS::get)
+                            .toList());
         }
     }
 

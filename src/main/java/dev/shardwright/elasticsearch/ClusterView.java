@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param nodes all nodes, by name
  * @param votingConfigNodeIds the IDs of the nodes in the last committed voting configuration
  * @param votingExclusions the nodes that are excluded from voting
+ * @param writeBlocks why writes are refused
  */
 public record ClusterView(
         String clusterName,
@@ -21,7 +22,28 @@ public record ClusterView(
         Optional<String> masterNodeName,
         List<Member> nodes,
         List<String> votingConfigNodeIds,
-        List<VotingExclusion> votingExclusions) {
+        List<VotingExclusion> votingExclusions,
+        WriteBlocks writeBlocks) {
+
+    /** The view of a cluster that accepts writes. */
+    public ClusterView(
+            String clusterName,
+            Optional<String> clusterUuid,
+            boolean uuidCommitted,
+            Optional<String> masterNodeName,
+            List<Member> nodes,
+            List<String> votingConfigNodeIds,
+            List<VotingExclusion> votingExclusions) {
+        this(
+                clusterName,
+                clusterUuid,
+                uuidCommitted,
+                masterNodeName,
+                nodes,
+                votingConfigNodeIds,
+                votingExclusions,
+                WriteBlocks.NONE);
+    }
 
     /**
      * A node in the cluster.

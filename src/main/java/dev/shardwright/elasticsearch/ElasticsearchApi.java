@@ -33,6 +33,11 @@ public interface ElasticsearchApi {
     /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();
 
+    /** Why a copy is not assigned, or does not leave a node that is being drained. It only improves messages. */
+    default Reply<AllocationExplanation> explain(ShardCopy copy) {
+        return Reply.failure(FailureKind.UNEXPECTED, "This client cannot explain the allocation of " + copy.index());
+    }
+
     /** Nodes that are registered to stop. */
     Reply<Shutdowns> shutdowns();
 

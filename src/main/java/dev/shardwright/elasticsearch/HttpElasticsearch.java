@@ -3,6 +3,7 @@ package dev.shardwright.elasticsearch;
 import co.elastic.clients.elasticsearch.shutdown.Type;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.Limits.Kind;
 import jakarta.json.JsonValue;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  */
 public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     private static final String MEMBERS = "cluster_name,master_node,nodes.*.name,nodes.*.ephemeral_id,nodes.*.roles,"
-            + "nodes.*.attributes,metadata.cluster_uuid,metadata.cluster_uuid_committed,metadata.cluster_coordination";
+            + "nodes.*.attributes,metadata.cluster_uuid,metadata.cluster_uuid_committed,metadata.cluster_coordination,"
+            + ClusterJson.Blocks.FILTER;
 
     /**
      * %5C. is an escaped dot, because flat keys contain dots. A section without a filter is there even when it is
@@ -117,7 +119,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<ClusterView> view() {
         return client.ask(Request.get(
-                        "/_cluster/state/master_node,nodes,metadata?master_timeout=3s&filter_path=" + MEMBERS,
+                        "/_cluster/state/master_node,nodes,metadata,blocks?master_timeout=3s&filter_path=" + MEMBERS,
                         ClusterJson.State.class,
                         ClusterJson.State::view)
                 .as(Kind.SLOW));
@@ -139,7 +141,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<ClusterState> state() {
         return client.ask(Request.get(
-                        "/_cluster/state/master_node,nodes,metadata,routing_table?master_timeout=3s&filter_path="
+                        "/_cluster/state/master_node,nodes,metadata,blocks,routing_table?master_timeout=3s&filter_path="
                                 + MEMBERS + ",routing_table",
                         ClusterJson.State.class,
                         ClusterJson.State::withShards)
@@ -184,6 +186,22 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                         ClusterJson.Sizes.class,
                         ClusterJson.Sizes::readable)
                 .as(Kind.TABLE));
+    }
+
+    @Override
+    public Reply<AllocationExplanation> explain(ShardCopy copy) {
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("index", copy.index())
+                .put("shard", copy.shard())
+                .put("primary", copy.primary());
+        copy.node().ifPresent(node -> body.put("current_node", node));
+        return client.ask(Request.post(
+                "/_cluster/allocation/explain?filter_path=index,shard,can_allocate,allocate_explanation,"
+                        + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders",
+                Optional.of(body.toString()),
+                ExplanationJson.class,
+                ExplanationJson::meaning));
     }
 
     /** Older versions refuse all parameters here. */

@@ -45,6 +45,7 @@ public final class ClusterReadings {
 
     private final InstantSource clock;
     private final EnumSet<Part> due = EnumSet.noneOf(Part.class);
+    private final WaitingShard waitingShard = new WaitingShard();
     private Optional<Read<ClusterHealth>> health = Optional.empty();
     private Optional<Read<ClusterView>> view = Optional.empty();
     private Optional<Details> details = Optional.empty();
@@ -113,6 +114,8 @@ public final class ClusterReadings {
             return Optional.of(new Failure<Void>(
                     FailureKind.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
+        details.ifPresent(read ->
+                waitingShard.update(api, read, health.orElseThrow().value.numberOfDataNodes()));
         return Optional.empty();
     }
 
@@ -139,7 +142,9 @@ public final class ClusterReadings {
                 nodes,
                 new Votes(seen.votingConfigNodeIds(), seen.votingExclusions()),
                 health.get().value,
-                details));
+                details,
+                seen.writeBlocks(),
+                waitingShard.explanation()));
     }
 
     /** Reads everything again next time. */
@@ -183,6 +188,9 @@ public final class ClusterReadings {
     private void use(Read<ClusterHealth> read) {
         if (!due.contains(Part.DETAILS) && (health.isEmpty() || changed(health.get().value, read.value))) {
             due.add(Part.VIEW);
+        }
+        if (health.filter(last -> last.value.status() != read.value.status()).isPresent()) {
+            waitingShard.forget();
         }
         health = Optional.of(read);
     }

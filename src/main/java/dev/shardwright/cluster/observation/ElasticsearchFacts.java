@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.Member;
@@ -9,6 +10,7 @@ import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.WriteBlocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +46,8 @@ public record ElasticsearchFacts(
      * @param health status and counters
      * @param details shards and settings; empty if no change is planned, and if a change that the operator has just
      *     requested may have made them invalid
+     * @param writeBlocks why writes are refused
+     * @param explanation why a shard copy has not moved for some time; empty if there is none, or if it is not known
      */
     public record Known(
             Instant at,
@@ -54,14 +58,51 @@ public record ElasticsearchFacts(
             List<Node> nodes,
             Votes votes,
             ClusterHealth health,
-            Optional<Details> details) {
+            Optional<Details> details,
+            WriteBlocks writeBlocks,
+            Optional<AllocationExplanation> explanation) {
         public Known {
             nodes = List.copyOf(nodes);
         }
 
+        /** The facts about a cluster that accepts writes, and in which no shard waits. */
+        public Known(
+                Instant at,
+                String clusterName,
+                Optional<String> clusterUuid,
+                boolean uuidCommitted,
+                Optional<String> masterNode,
+                List<Node> nodes,
+                Votes votes,
+                ClusterHealth health,
+                Optional<Details> details) {
+            this(
+                    at,
+                    clusterName,
+                    clusterUuid,
+                    uuidCommitted,
+                    masterNode,
+                    nodes,
+                    votes,
+                    health,
+                    details,
+                    WriteBlocks.NONE,
+                    Optional.empty());
+        }
+
         private Known withoutDetails() {
             return new Known(
-                    at, clusterName, clusterUuid, uuidCommitted, masterNode, nodes, votes, health, Optional.empty());
+                    at,
+                    clusterName,
+                    clusterUuid,
+                    uuidCommitted,
+                    masterNode,
+                    nodes,
+                    votes,
+                    health,
+                    Optional.empty(),
+                    writeBlocks,
+                    explanation);
         }
 
         private boolean meansTheSameAs(Known other) {
@@ -71,6 +112,8 @@ public record ElasticsearchFacts(
                     && masterNode.equals(other.masterNode)
                     && nodes.equals(other.nodes)
                     && votes.equals(other.votes)
+                    && writeBlocks.equals(other.writeBlocks)
+                    && explanation.equals(other.explanation)
                     && details.map(Details::meaning).equals(other.details.map(Details::meaning))
                     && health.clusterName().equals(other.health.clusterName())
                     && health.status() == other.health.status()

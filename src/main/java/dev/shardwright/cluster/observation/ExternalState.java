@@ -2,6 +2,7 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -13,6 +14,11 @@ public interface ExternalState {
 
     /** By name of the StatefulSet: why Kubernetes did not create one of its pods. */
     Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets);
+
+    /** By UID of these pods and volume claims: the last event of each reason. An object without events is left out. */
+    default Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects) {
+        return Map.of();
+    }
 
     /** The Secrets in the spec, by name; empty if a Secret does not exist. */
     Map<String, Optional<Secret>> userSecrets(ElasticCluster cluster);

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * @param secureSettingsChange the last change of secure settings, if running nodes must reload it
  * @param creationFailures by StatefulSet: why Kubernetes did not create one of its pods
  * @param upgrade what decides about an upgrade; empty if it was not needed or not read yet
+ * @param events by UID of a pod or a volume claim: its last event of each reason
  */
 public record Observation(
         List<StatefulSet> statefulSets,
@@ -54,7 +55,40 @@ public record Observation(
         OptionalInt secureSettings,
         Optional<SecureSettingsChange> secureSettingsChange,
         Map<String, CreationFailure> creationFailures,
-        Optional<UpgradeReading> upgrade) {
+        Optional<UpgradeReading> upgrade,
+        Map<String, List<ObjectEvent>> events) {
+
+    /** An observation without events. */
+    public Observation(
+            List<StatefulSet> statefulSets,
+            List<Pod> pods,
+            List<PersistentVolumeClaim> claims,
+            List<PersistentVolumeClaim> terminatingClaims,
+            List<ConfigMap> configMaps,
+            List<ControllerRevision> revisions,
+            Map<String, Optional<Secret>> userSecrets,
+            Map<String, String> zones,
+            ElasticsearchFacts elasticsearch,
+            OptionalInt secureSettings,
+            Optional<SecureSettingsChange> secureSettingsChange,
+            Map<String, CreationFailure> creationFailures,
+            Optional<UpgradeReading> upgrade) {
+        this(
+                statefulSets,
+                pods,
+                claims,
+                terminatingClaims,
+                configMaps,
+                revisions,
+                userSecrets,
+                zones,
+                elasticsearch,
+                secureSettings,
+                secureSettingsChange,
+                creationFailures,
+                upgrade,
+                Map.of());
+    }
 
     /**
      * A failure to create a pod.
@@ -78,7 +112,13 @@ public record Observation(
                 generation,
                 change,
                 creationFailures,
-                upgrade);
+                upgrade,
+                events);
+    }
+
+    /** The last event of each reason about a pod or a volume claim. */
+    public List<ObjectEvent> eventsOf(HasMetadata object) {
+        return Optional.ofNullable(object.getMetadata().getUid()).map(events::get).orElse(List.of());
     }
 
     /** The pool of a StatefulSet, from its selector: users can change the labels, but not the selector. */

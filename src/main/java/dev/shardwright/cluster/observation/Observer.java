@@ -61,7 +61,9 @@ public final class Observer {
                 OptionalInt.empty(),
                 Optional.empty(),
                 externalState.creationFailures(statefulSets),
-                externalState.upgrade(cluster));
+                externalState.upgrade(cluster),
+                externalState.events(Stream.<HasMetadata>concat(pods.stream(), claims.stream())
+                        .toList()));
     }
 
     /** Whether the StatefulSet of a node was deleted without its pod. The next StatefulSet adopts the pod. */

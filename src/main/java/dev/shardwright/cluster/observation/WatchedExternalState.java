@@ -2,6 +2,7 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -12,6 +13,7 @@ import java.util.Optional;
 /** The data from watches and polls. */
 public record WatchedExternalState(
         CreationFailures failures,
+        ObjectEvents objectEvents,
         UserSecrets secrets,
         KubernetesNodes nodes,
         ElasticsearchMonitor monitor,
@@ -21,6 +23,11 @@ public record WatchedExternalState(
     @Override
     public Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets) {
         return failures.of(statefulSets);
+    }
+
+    @Override
+    public Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects) {
+        return objectEvents.of(objects);
     }
 
     @Override

@@ -1,0 +1,79 @@
+package dev.shardwright.cluster.observation;
+
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
+import dev.shardwright.elasticsearch.AllocationExplanation;
+import dev.shardwright.elasticsearch.ElasticsearchApi;
+import dev.shardwright.elasticsearch.ShardCopy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The shard copy that a cluster waits for, and why it does not move. Elasticsearch is asked only about a copy that has waited
+ * for a minute, and then once a minute. Not thread-safe.
+ */
+final class WaitingShard {
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private Optional<ShardCopy> waiting = Optional.empty();
+    private Optional<AllocationExplanation> explanation = Optional.empty();
+    private Instant due = Instant.MIN;
+
+    Optional<AllocationExplanation> explanation() {
+        return explanation;
+    }
+
+    /** Call it after each reading of the shards. A request that fails does not fail the poll. */
+    void update(ElasticsearchApi api, Details details, int dataNodes) {
+        Optional<ShardCopy> copy = choose(details, dataNodes);
+        if (!copy.equals(waiting)) {
+            waiting = copy;
+            explanation = Optional.empty();
+            due = details.at().plus(INTERVAL);
+        } else if (copy.isPresent() && !details.at().isBefore(due)) {
+            due = details.at().plus(INTERVAL);
+            api.explain(copy.get())
+                    .asOptional()
+                    .filter(next -> explanation.filter(next::hasCauseOf).isEmpty())
+                    .ifPresent(next -> explanation = Optional.of(next));
+        }
+    }
+
+    /** The health has changed, so the explanation may be outdated. */
+    void forget() {
+        waiting = Optional.empty();
+        explanation = Optional.empty();
+    }
+
+    /** A missing primary shard, else a copy of a drain that stands still, else a replica for which there are enough nodes. */
+    private static Optional<ShardCopy> choose(Details details, int dataNodes) {
+        Set<String> draining = details.settings().draining();
+        List<ShardCopy> leaving = details.shards().stream()
+                .filter(copy -> copy.node().filter(draining::contains).isPresent())
+                .toList();
+        List<ShardCopy> unassigned = details.shards().stream()
+                .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
+                .toList();
+        Comparator<ShardCopy> placeableFirst = Comparator.comparing(
+                copy -> Optional.ofNullable(details.indices().get(copy.index()))
+                        .filter(index -> index.replicas() >= dataNodes)
+                        .isPresent());
+        return unassigned.stream()
+                .filter(ShardCopy::primary)
+                .findFirst()
+                .or(() -> leaving.stream().findFirst().filter(first -> leaving.stream()
+                        .noneMatch(ShardCopy::isMoving)))
+                .or(() -> unassigned.stream().filter(copy -> dataNodes > 1).min(placeableFirst))
+                .map(copy -> new ShardCopy(
+                        copy.index(),
+                        copy.shard(),
+                        copy.primary(),
+                        copy.state(),
+                        copy.node(),
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+}
