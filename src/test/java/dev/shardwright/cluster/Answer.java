@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.Member;
@@ -16,6 +17,7 @@ import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.WriteBlocks;
 import dev.shardwright.kubernetes.Names;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +47,8 @@ public final class Answer {
     private Duration age = Duration.ofSeconds(1);
     private Optional<Duration> detailsAge = Optional.of(Duration.ofSeconds(1));
     private Duration took = Duration.ZERO;
+    private WriteBlocks writeBlocks = WriteBlocks.NONE;
+    private Optional<AllocationExplanation> explanation = Optional.empty();
 
     private Answer() {}
 
@@ -250,6 +254,16 @@ public final class Answer {
         return this;
     }
 
+    public Answer blocks(WriteBlocks blocks) {
+        writeBlocks = blocks;
+        return this;
+    }
+
+    public Answer explains(AllocationExplanation why) {
+        explanation = Optional.of(why);
+        return this;
+    }
+
     public ElasticsearchFacts facts() {
         Instant now = Fixtures.NOW;
         ClusterHealth counters =
@@ -264,7 +278,9 @@ public final class Answer {
                 new Votes(voters, exclusions),
                 counters,
                 detailsAge.map(old -> new Details(
-                        now.minus(old), shards, indices, new ClusterSettings(settings), disks, shutdowns, took))));
+                        now.minus(old), shards, indices, new ClusterSettings(settings), disks, shutdowns, took)),
+                writeBlocks,
+                explanation));
     }
 
     public static boolean isSameShard(ShardCopy one, ShardCopy other) {

@@ -86,7 +86,12 @@ public final class Pods {
     }
 
     public Pods leaving() {
-        pod.editMetadata().withDeletionTimestamp("2026-05-01T12:00:00Z").endMetadata();
+        return leavingAt("2026-05-01T12:00:00Z");
+    }
+
+    /** The pod is deleted, and its grace period ends at this time. */
+    public Pods leavingAt(String time) {
+        pod.editMetadata().withDeletionTimestamp(time).endMetadata();
         return this;
     }
 
@@ -106,8 +111,15 @@ public final class Pods {
     }
 
     public Pods condition(String type, String value) {
-        status.addToConditions(
-                new PodConditionBuilder().withType(type).withStatus(value).build());
+        return condition(type, value, null);
+    }
+
+    public Pods condition(String type, String value, String since) {
+        status.addToConditions(new PodConditionBuilder()
+                .withType(type)
+                .withStatus(value)
+                .withLastTransitionTime(since)
+                .build());
         return this;
     }
 

@@ -6,6 +6,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Storage;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observation.CreationFailure;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
@@ -49,6 +50,7 @@ public final class World {
     private final List<ControllerRevision> revisions = new ArrayList<>();
     private final Map<String, Optional<Secret>> secrets = new HashMap<>();
     private final Map<String, CreationFailure> creationFailures = new HashMap<>();
+    private final Map<String, List<ObjectEvent>> events = new HashMap<>();
     private final Map<String, String> zones = new HashMap<>();
     private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
     private Optional<SecureSettingsChange> change = Optional.empty();
@@ -248,6 +250,26 @@ public final class World {
         return this;
     }
 
+    /** An event about the pod of a node. */
+    public World podEvent(String node, ObjectEvent event) {
+        events.computeIfAbsent("uid-" + node, uid -> new ArrayList<>()).add(event);
+        return this;
+    }
+
+    /** An event about the claim of a node. */
+    public World claimEvent(String node, ObjectEvent event) {
+        return changeClaim(node, c -> events.computeIfAbsent(c.getMetadata().getUid(), uid -> new ArrayList<>())
+                .add(event));
+    }
+
+    /** Sets the size that the claim of a node requests, and the size that its volume has. */
+    public World volume(String node, String requested, String capacity) {
+        return changeClaim(node, c -> {
+            c.getSpec().getResources().setRequests(Map.of("storage", new Quantity(requested)));
+            c.getStatus().setCapacity(Map.of("storage", new Quantity(capacity)));
+        });
+    }
+
     /** A change of secure settings that running nodes must reload. */
     public World change(SecureSettingsChange made) {
         change = Optional.of(made);
@@ -284,6 +306,7 @@ public final class World {
                 OptionalInt.empty(),
                 change,
                 Map.copyOf(creationFailures),
-                upgrade);
+                upgrade,
+                Map.copyOf(events));
     }
 }

@@ -1,0 +1,63 @@
+package dev.shardwright.cluster.status;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
+import dev.shardwright.cluster.observation.ObjectEvent;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.kubernetes.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The result of a reconcile of a scene, and its conditions. */
+final class Reports {
+    private Reports() {}
+
+    static ReconcileResult of(Scene scene) {
+        return of(scene.wanted(), scene.observe(), Fixtures.noCredentials(), NOW);
+    }
+
+    static ReconcileResult of(ElasticCluster cluster, Observation seen, Credentials credentials, Instant now) {
+        return new ReconcileResult(
+                cluster,
+                seen,
+                Planner.plan(cluster, seen, now),
+                List.of(),
+                credentials,
+                List.of(),
+                PollMode.STEADY,
+                Optional.empty(),
+                Map.of(),
+                now);
+    }
+
+    static Condition condition(ReconcileResult report, String type) {
+        return Conditions.find(StatusReport.of(report).conditions(), type).orElseThrow();
+    }
+
+    /** For example: True NodesFailing: the message. */
+    static String text(ReconcileResult report, String type) {
+        Condition condition = condition(report, type);
+        return condition.getStatus() + " " + condition.getReason() + ": " + condition.getMessage();
+    }
+
+    static String stalled(Scene scene) {
+        return text(of(scene), "Stalled");
+    }
+
+    static String ago(int seconds) {
+        return NOW.minusSeconds(seconds).toString();
+    }
+
+    static ObjectEvent warning(String reason, String message, int seconds) {
+        return new ObjectEvent(reason, message, true, NOW.minusSeconds(seconds), NOW.minusSeconds(seconds));
+    }
+}
