@@ -62,7 +62,9 @@ public final class Observer {
                 OptionalInt.empty(),
                 Optional.empty(),
                 externalState.creationFailures(statefulSets),
-                externalState.upgrade(cluster));
+                externalState.upgrade(cluster),
+                externalState.events(Stream.<HasMetadata>concat(pods.stream(), claims.stream())
+                        .toList()));
     }
 
     /** The bound claims that the spec allows to replace, and whose pods have no host. */
