@@ -33,11 +33,19 @@ public interface ElasticsearchApi {
     /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();
 
+    /** Why a copy is not assigned, or does not leave a node that is being drained. It only improves messages. */
+    default Reply<AllocationExplanation> explain(ShardCopy copy) {
+        return Reply.failure(FailureKind.UNEXPECTED, "This client cannot explain the allocation of " + copy.index());
+    }
+
     /** Nodes that are registered to stop. */
     Reply<Shutdowns> shutdowns();
 
     /** Moves all shards away from exactly these nodes. An empty set ends every drain of the operator. */
     Reply<Done> drain(Set<String> nodeNames);
+
+    /** Sets the awareness attributes as a transient setting. An empty list removes it. */
+    Reply<Done> setAwareness(List<String> attributes);
 
     /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
     Reply<Done> excludeFromVoting(String nodeName);

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
@@ -8,6 +9,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.Member;
@@ -16,6 +18,7 @@ import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.WriteBlocks;
 import dev.shardwright.kubernetes.Names;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +39,8 @@ public final class Answer {
     private final Map<String, IndexInfo> indices = new HashMap<>();
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, NodeDisk> disks = new HashMap<>();
+    private List<String> temporaryAwareness = List.of();
+    private List<String> persistentAwareness = List.of();
     private List<ShardCopy> shards = List.of();
     private Shutdowns shutdowns = new Shutdowns.Unsupported();
     private ClusterHealth.Status health = ClusterHealth.Status.GREEN;
@@ -45,6 +50,8 @@ public final class Answer {
     private Duration age = Duration.ofSeconds(1);
     private Optional<Duration> detailsAge = Optional.of(Duration.ofSeconds(1));
     private Duration took = Duration.ZERO;
+    private WriteBlocks writeBlocks = WriteBlocks.NONE;
+    private Optional<AllocationExplanation> explanation = Optional.empty();
 
     private Answer() {}
 
@@ -198,6 +205,17 @@ public final class Answer {
         return this;
     }
 
+    public Answer temporaryAwareness(String... attributes) {
+        temporaryAwareness = List.of(attributes);
+        return setting(Awareness.KEY, String.join(",", attributes));
+    }
+
+    public Answer persistentAwareness(String... attributes) {
+        persistentAwareness = List.of(attributes);
+        settings.putIfAbsent(Awareness.KEY, String.join(",", attributes));
+        return this;
+    }
+
     /** Sets the allocation filter with which the operator drains nodes. */
     public Answer draining(String... names) {
         return setting(ClusterSettings.DRAIN_KEY, String.join(",", names));
@@ -250,6 +268,16 @@ public final class Answer {
         return this;
     }
 
+    public Answer blocks(WriteBlocks blocks) {
+        writeBlocks = blocks;
+        return this;
+    }
+
+    public Answer explains(AllocationExplanation why) {
+        explanation = Optional.of(why);
+        return this;
+    }
+
     public ElasticsearchFacts facts() {
         Instant now = Fixtures.NOW;
         ClusterHealth counters =
@@ -264,7 +292,9 @@ public final class Answer {
                 new Votes(voters, exclusions),
                 counters,
                 detailsAge.map(old -> new Details(
-                        now.minus(old), shards, indices, new ClusterSettings(settings), disks, shutdowns, took))));
+                        now.minus(old), shards, indices, new ClusterSettings(settings, temporaryAwareness, persistentAwareness), disks, shutdowns, took)),
+                writeBlocks,
+                explanation));
     }
 
     public static boolean isSameShard(ShardCopy one, ShardCopy other) {

@@ -1,11 +1,13 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Storage;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observation.CreationFailure;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
@@ -49,7 +51,9 @@ public final class World {
     private final List<ControllerRevision> revisions = new ArrayList<>();
     private final Map<String, Optional<Secret>> secrets = new HashMap<>();
     private final Map<String, CreationFailure> creationFailures = new HashMap<>();
+    private final Map<String, List<ObjectEvent>> events = new HashMap<>();
     private final Map<String, String> zones = new HashMap<>();
+    private final Map<String, VolumeHost> volumeHosts = new HashMap<>();
     private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
     private Optional<SecureSettingsChange> change = Optional.empty();
     private Optional<UpgradeReading> upgrade = Optional.of(Fixtures.read(Fixtures.NOW, Fixtures.upgradeFacts()));
@@ -82,7 +86,7 @@ public final class World {
 
     /** A data pool that is not in the spec. */
     public static NodePool poolNamed(String name) {
-        return new NodePool(name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null), null, null, null);
+        return new NodePool(name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null, null), null, null, null);
     }
 
     /** Adds the StatefulSets of the spec and their revisions. Their controller has observed them. */
@@ -171,6 +175,11 @@ public final class World {
         return this;
     }
 
+    /** What is known about the host of a node's volume. */
+    public World volumeHost(String node, VolumeHost host) {
+        return changeClaim(node, claim -> volumeHosts.put(claim.getMetadata().getUid(), host));
+    }
+
     /** The zone of a Kubernetes node. */
     public World zone(String host, String zone) {
         zones.put(host, zone);
@@ -248,6 +257,26 @@ public final class World {
         return this;
     }
 
+    /** An event about the pod of a node. */
+    public World podEvent(String node, ObjectEvent event) {
+        events.computeIfAbsent("uid-" + node, uid -> new ArrayList<>()).add(event);
+        return this;
+    }
+
+    /** An event about the claim of a node. */
+    public World claimEvent(String node, ObjectEvent event) {
+        return changeClaim(node, c -> events.computeIfAbsent(c.getMetadata().getUid(), uid -> new ArrayList<>())
+                .add(event));
+    }
+
+    /** Sets the size that the claim of a node requests, and the size that its volume has. */
+    public World volume(String node, String requested, String capacity) {
+        return changeClaim(node, c -> {
+            c.getSpec().getResources().setRequests(Map.of("storage", new Quantity(requested)));
+            c.getStatus().setCapacity(Map.of("storage", new Quantity(capacity)));
+        });
+    }
+
     /** A change of secure settings that running nodes must reload. */
     public World change(SecureSettingsChange made) {
         change = Optional.of(made);
@@ -279,11 +308,12 @@ public final class World {
                 List.copyOf(configMaps),
                 List.copyOf(revisions),
                 Map.copyOf(secrets),
-                Map.copyOf(zones),
+                Map.copyOf(zones), Map.copyOf(volumeHosts),
                 facts,
                 OptionalInt.empty(),
                 change,
                 Map.copyOf(creationFailures),
-                upgrade);
+                upgrade,
+                Map.copyOf(events));
     }
 }

@@ -35,11 +35,14 @@ import java.util.stream.Stream;
  * @param revisions the ControllerRevisions of its pools
  * @param userSecrets the Secrets in the spec, by name; empty if a Secret does not exist
  * @param zones the zone of each Kubernetes node; empty if the spec has no zone key
+ * @param volumeHosts by the UID of a claim, the host of its volume; only for pods without a host, in pools with
+ *     storage.replaceLostVolumeAfter
  * @param elasticsearch the last facts from Elasticsearch
  * @param secureSettings the generation of the secure settings that pods must have; empty if there never were any
  * @param secureSettingsChange the last change of secure settings, if running nodes must reload it
  * @param creationFailures by StatefulSet: why Kubernetes did not create one of its pods
  * @param upgrade what decides about an upgrade; empty if it was not needed or not read yet
+ * @param events by UID of a pod or a volume claim: its last event of each reason
  */
 public record Observation(
         List<StatefulSet> statefulSets,
@@ -50,11 +53,46 @@ public record Observation(
         List<ControllerRevision> revisions,
         Map<String, Optional<Secret>> userSecrets,
         Map<String, String> zones,
+        Map<String, VolumeHost> volumeHosts,
         ElasticsearchFacts elasticsearch,
         OptionalInt secureSettings,
         Optional<SecureSettingsChange> secureSettingsChange,
         Map<String, CreationFailure> creationFailures,
-        Optional<UpgradeReading> upgrade) {
+        Optional<UpgradeReading> upgrade,
+        Map<String, List<ObjectEvent>> events) {
+
+    /** An observation without events and without hosts of volumes. */
+    public Observation(
+            List<StatefulSet> statefulSets,
+            List<Pod> pods,
+            List<PersistentVolumeClaim> claims,
+            List<PersistentVolumeClaim> terminatingClaims,
+            List<ConfigMap> configMaps,
+            List<ControllerRevision> revisions,
+            Map<String, Optional<Secret>> userSecrets,
+            Map<String, String> zones,
+            ElasticsearchFacts elasticsearch,
+            OptionalInt secureSettings,
+            Optional<SecureSettingsChange> secureSettingsChange,
+            Map<String, CreationFailure> creationFailures,
+            Optional<UpgradeReading> upgrade) {
+        this(
+                statefulSets,
+                pods,
+                claims,
+                terminatingClaims,
+                configMaps,
+                revisions,
+                userSecrets,
+                zones,
+                Map.of(),
+                elasticsearch,
+                secureSettings,
+                secureSettingsChange,
+                creationFailures,
+                upgrade,
+                Map.of());
+    }
 
     /**
      * A failure to create a pod.
@@ -74,11 +112,18 @@ public record Observation(
                 revisions,
                 userSecrets,
                 zones,
+                volumeHosts,
                 elasticsearch,
                 generation,
                 change,
                 creationFailures,
-                upgrade);
+                upgrade,
+                events);
+    }
+
+    /** The last event of each reason about a pod or a volume claim. */
+    public List<ObjectEvent> eventsOf(HasMetadata object) {
+        return Optional.ofNullable(object.getMetadata().getUid()).map(events::get).orElse(List.of());
     }
 
     /** The pool of a StatefulSet, from its selector: users can change the labels, but not the selector. */

@@ -1,7 +1,9 @@
 package dev.shardwright.cluster.observation;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -12,8 +14,10 @@ import java.util.Optional;
 /** The data from watches and polls. */
 public record WatchedExternalState(
         CreationFailures failures,
+        ObjectEvents objectEvents,
         UserSecrets secrets,
         KubernetesNodes nodes,
+        VolumeHostWatch volumeHosts,
         ElasticsearchMonitor monitor,
         UpgradeWatch upgrades)
         implements ExternalState {
@@ -24,6 +28,11 @@ public record WatchedExternalState(
     }
 
     @Override
+    public Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects) {
+        return objectEvents.of(objects);
+    }
+
+    @Override
     public Map<String, Optional<Secret>> userSecrets(ElasticCluster cluster) {
         return secrets.of(cluster);
     }
@@ -31,6 +40,11 @@ public record WatchedExternalState(
     @Override
     public Map<String, String> zones(ElasticCluster cluster) {
         return nodes.zones(cluster);
+    }
+
+    @Override
+    public Map<String, VolumeHost> volumeHosts(ElasticCluster cluster, List<PersistentVolumeClaim> claims) {
+        return volumeHosts.of(cluster, claims);
     }
 
     @Override
