@@ -36,6 +36,12 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("How many nodes verified it.")
         Integer verifiedNodes,
 
+        @JsonPropertyDescription("The snapshot that was read then. The next check reads it again.")
+        String readSnapshot,
+
+        @JsonPropertyDescription("For the type existing: the storage location to which the cluster writes.")
+        String writesTo,
+
         @JsonPropertyDescription(
                 "Digest of the last registration. When it changes, the repository is registered again.")
         String registered,
@@ -44,7 +50,8 @@ public record SnapshotRepositoryStatus(
                 + " and removes only these registrations.")
         List<String> ownRegistrations,
 
-        @JsonPropertyDescription("Ready: registered, and verified by every node of the cluster.")
+        @JsonPropertyDescription("Ready: registered, verified by every node of the cluster, and its snapshots can be read."
+                + " Stalled: a user must do something.")
         List<Condition> conditions)
         implements HasConditions {
 

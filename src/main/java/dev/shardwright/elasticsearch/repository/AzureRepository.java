@@ -42,6 +42,28 @@ final class AzureRepository implements RepositoryType {
     }
 
     @Override
+    public String normalValue(String setting, String value) {
+        return setting.equals("client") && value.isEmpty() ? "default" : value;
+    }
+
+    /** Without the name of the account, only the client of this cluster identifies it. */
+    @Override
+    public Optional<StorageLocation> storageLocation(
+            Map<String, String> settings, String cluster, Map<String, String> credentials) {
+        String account = ClientCredentials.isSet(credentials, "account")
+                ? credentials.get("account").strip()
+                : settings.getOrDefault("client", "default") + "@" + cluster;
+        return Optional.of(StorageLocation.of(
+                "azure://" + account + "/" + settings.getOrDefault("container", "elasticsearch-snapshots"),
+                settings.get("base_path")));
+    }
+
+    @Override
+    public boolean hasLocationInCredentials() {
+        return true;
+    }
+
+    @Override
     public List<String> credentialKeys() {
         return List.of("account", "key", "sas_token");
     }

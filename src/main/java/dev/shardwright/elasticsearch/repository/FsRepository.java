@@ -33,4 +33,16 @@ final class FsRepository implements RepositoryType {
     public Set<String> location() {
         return Set.of("location");
     }
+
+    @Override
+    public String normalValue(String setting, String value) {
+        return (value.startsWith("/") ? "/" : "") + StorageLocation.normalPath(value);
+    }
+
+    @Override
+    public Optional<StorageLocation> storageLocation(
+            Map<String, String> settings, String cluster, Map<String, String> credentials) {
+        return Optional.ofNullable(settings.get("location"))
+                .map(path -> StorageLocation.of("file://" + cluster, path));
+    }
 }

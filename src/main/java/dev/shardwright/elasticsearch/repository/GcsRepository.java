@@ -12,13 +12,14 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** A bucket of Google Cloud Storage. */
 final class GcsRepository implements RepositoryType {
+    static final String SERVICE = "gs://";
+
     private static final String KEY = "credentials_file";
     private static final List<String> FIELDS = List.of("client_id", "client_email", "private_key_id", "private_key");
     private static final JsonMapper JSON = new JsonMapper();
@@ -54,11 +55,10 @@ final class GcsRepository implements RepositoryType {
     }
 
     @Override
-    public Optional<List<String>> address(SnapshotRepositorySpec spec) {
-        return Optional.of(List.of(
-                "gcs",
-                spec.gcs().bucket(),
-                Objects.requireNonNullElse(spec.gcs().basePath(), "")));
+    public Optional<StorageLocation> storageLocation(
+            Map<String, String> settings, String cluster, Map<String, String> credentials) {
+        return Optional.ofNullable(settings.get("bucket"))
+                .map(bucket -> StorageLocation.of(SERVICE + bucket, settings.get("base_path")));
     }
 
     @Override

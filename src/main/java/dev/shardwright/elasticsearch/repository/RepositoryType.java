@@ -22,9 +22,24 @@ public interface RepositoryType {
     /** The settings that identify the storage location for one cluster. */
     Set<String> location();
 
-    /** Identifies the storage location for all clusters; empty if the spec is not sufficient for that. */
-    default Optional<List<String>> address(SnapshotRepositorySpec spec) {
+    /** The value of such a setting, in a spelling that is the same only if the files are certainly the same. */
+    default String normalValue(String setting, String value) {
+        return value;
+    }
+
+    /**
+     * The storage location of a registration, for a comparison with those of all clusters; empty if the settings do not have it.
+     *
+     * @param cluster identifies the cluster, for locations that have a meaning only there
+     * @param credentials the data of the Secret, if {@link #hasLocationInCredentials}; can be empty
+     */
+    default Optional<StorageLocation> storageLocation(
+            Map<String, String> settings, String cluster, Map<String, String> credentials) {
         return Optional.empty();
+    }
+
+    default boolean hasLocationInCredentials() {
+        return false;
     }
 
     /** The keys of a Secret with credentials. In the keystore, each is {@code <type>.client.<client>.<key>}. */

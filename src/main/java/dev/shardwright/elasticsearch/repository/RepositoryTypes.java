@@ -2,6 +2,7 @@ package dev.shardwright.elasticsearch.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +23,11 @@ public final class RepositoryTypes {
     /** The type of a repository. If its spec has a type of a later version, it has no location and cannot be used. */
     public static RepositoryType of(SnapshotRepositorySpec spec) {
         return ALL.stream().filter(type -> type.isOf(spec)).findFirst().orElse(FS);
+    }
+
+    /** The type with this name in Elasticsearch; empty for types that a spec cannot have. */
+    public static Optional<RepositoryType> named(String name) {
+        return ALL.stream().filter(type -> type.name().equals(name)).findFirst();
     }
 
     /** Whether a keystore entry can belong to a repository. */

@@ -7,7 +7,6 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,19 +51,28 @@ final class S3Repository implements RepositoryType {
     }
 
     @Override
-    public Optional<List<String>> address(SnapshotRepositorySpec spec) {
-        S3Location s3 = spec.s3();
-        return Optional.of(List.of(
-                host(Objects.requireNonNullElse(s3.endpoint(), "")),
-                s3.bucket(),
-                Objects.requireNonNullElse(s3.basePath(), "")));
+    public String normalValue(String setting, String value) {
+        return setting.equals("endpoint") ? host(value) : value;
+    }
+
+    @Override
+    public Optional<StorageLocation> storageLocation(
+            Map<String, String> settings, String cluster, Map<String, String> credentials) {
+        String host = host(settings.getOrDefault("endpoint", ""));
+        String service = host.equals("storage.googleapis.com") ? GcsRepository.SERVICE : "s3://" + host + "/";
+        return Optional.ofNullable(settings.get("bucket"))
+                .map(bucket -> StorageLocation.of(service + bucket, settings.get("base_path")));
     }
 
     /** The names of Amazon's buckets are unique, so its endpoints are treated as one. */
     private static String host(String endpoint) {
-        String host =
-                endpoint.toLowerCase(Locale.ROOT).replaceFirst("^https?://", "").replaceFirst("/$", "");
-        return host.matches("(.*\\.)?s3[.-][a-z0-9.-]*amazonaws\\.com(\\.cn)?(:443)?") ? "" : host;
+        String host = endpoint.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("^https?://", "")
+                .replaceFirst("[.]?(:443|:80)?/*$", "");
+        return host.isEmpty() || host.matches("(.*\\.)?s3[.-][a-z0-9.-]*amazonaws\\.com(\\.cn)?")
+                ? "amazonaws.com"
+                : host;
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The registration of a repository in Elasticsearch.
@@ -84,18 +85,28 @@ public record Registration(String name, String type, Map<String, String> setting
                 && (sent || found.settings().equals(settings));
     }
 
+    boolean isReadOnly() {
+        return isReadOnly(settings);
+    }
+
     private static boolean isReadOnly(Map<String, String> settings) {
         return Boolean.parseBoolean(settings.get(READ_ONLY));
     }
 
+    /** Whether Elasticsearch treats a missing location as an empty one. A writer creates it, and a missing bucket is an error. */
+    boolean hidesMissingLocation() {
+        return isReadOnly() && type.equals("fs");
+    }
+
     private boolean isSamePlace(RepositoryInfo other) {
         return other.type().equals(type)
-                && RepositoryTypes.ALL.stream()
-                        .filter(known -> known.name().equals(type))
-                        .map(RepositoryType::location)
-                        .flatMap(Set::stream)
-                        .allMatch(key -> Objects.equals(
-                                settings.get(key), other.settings().get(key)));
+                && RepositoryTypes.named(type).stream()
+                        .allMatch(known -> place(known, settings).equals(place(known, other.settings())));
+    }
+
+    private static Map<String, String> place(RepositoryType type, Map<String, String> settings) {
+        return type.location().stream()
+                .collect(Collectors.toMap(key -> key, key -> type.normalValue(key, settings.getOrDefault(key, ""))));
     }
 
     /** The message about a registration that differs from this one. */

@@ -1,15 +1,19 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.elasticsearch.BaseUrl;
 import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Finds other writers to the same storage location. Two clusters that write there damage each other's snapshots. */
 final class RepositoryConflicts {
@@ -36,19 +40,38 @@ final class RepositoryConflicts {
     }
 
     static boolean isSameCluster(SnapshotRepository one, SnapshotRepository other) {
-        boolean sameNamespace =
-                one.getMetadata().getNamespace().equals(other.getMetadata().getNamespace());
-        return one.getSpec().sharesClusterWith(other.getSpec())
-                && (sameNamespace || one.getSpec().external() != null);
+        return cluster(one).equals(cluster(other));
     }
 
-    /** Another SnapshotRepository that writes to the same storage location. The older of the two can continue. */
-    static Optional<String> other(SnapshotRepository mine, Collection<SnapshotRepository> all) {
+    /** Identifies the cluster of a repository in all namespaces, however its URL is spelt. */
+    static String cluster(SnapshotRepository repository) {
+        String name = repository.getSpec().clusterName();
+        if (repository.getSpec().clusterRef() != null) {
+            return name + "." + repository.getMetadata().getNamespace();
+        }
+        try {
+            BaseUrl url = BaseUrl.of(name);
+            return url.origin() + url.prefix();
+        } catch (IllegalArgumentException e) {
+            return name; // no request is sent to it
+        }
+    }
+
+    /**
+     * Another SnapshotRepository that writes to the same storage location. The older of the two can continue.
+     *
+     * @param writer where {@code mine} writes
+     * @param credentials finds the Secret of a repository
+     */
+    static Optional<String> other(
+            SnapshotRepository mine,
+            Writer writer,
+            Collection<SnapshotRepository> all,
+            Function<SnapshotRepository, Optional<Secret>> credentials) {
         return all.stream()
                 .filter(r -> !r.getMetadata().getUid().equals(mine.getMetadata().getUid()))
-                .filter(r -> !r.getSpec().readOnly() && !r.isMarkedForDeletion())
-                .filter(r -> isSamePlace(mine, r))
-                .filter(r -> isOlder(r, mine) && isCredible(r, mine))
+                .filter(r -> !r.isMarkedForDeletion() && isOlder(r, mine) && writer.damages(r, credentials))
+                .filter(r -> isCredible(r, mine) && !isRefused(r))
                 .min(AGE)
                 .map(r -> "SnapshotRepository " + r.getMetadata().getNamespace() + "/"
                         + r.getMetadata().getName() + " writes to the same storage location, and two writers damage"
@@ -76,23 +99,22 @@ final class RepositoryConflicts {
      * with the current spec.
      */
     private static boolean isCredible(SnapshotRepository other, SnapshotRepository mine) {
-        return other.getMetadata().getNamespace().equals(mine.getMetadata().getNamespace())
-                || (other.getStatus() != null
-                        && Registration.of(other)
-                                .digest()
-                                .equals(other.getStatus().registered()));
+        return other.getMetadata().getNamespace().equals(mine.getMetadata().getNamespace()) || wasVerified(other);
     }
 
-    private static boolean isSamePlace(SnapshotRepository one, SnapshotRepository other) {
-        String uuid = one.getStatus() == null ? null : one.getStatus().uuid();
-        boolean sameUuid = uuid != null
-                && other.getStatus() != null
-                && uuid.equals(other.getStatus().uuid());
-        return sameUuid || (address(one).isPresent() && address(one).equals(address(other)));
+    private static boolean wasVerified(SnapshotRepository repository) {
+        return repository.getStatus() != null
+                && Registration.of(repository).digest().equals(repository.getStatus().registered());
     }
 
-    private static Optional<List<String>> address(SnapshotRepository repository) {
-        return RepositoryTypes.of(repository.getSpec()).address(repository.getSpec());
+    /** Whether it has never written, because it is a second writer itself. Resources that are put back have new ages. */
+    private static boolean isRefused(SnapshotRepository repository) {
+        return !wasVerified(repository)
+                && RepositoryPrerequisites.mustBeOnlyWriter(repository)
+                && Conditions.find(repository, RepositoryReport.READY)
+                        .filter(SnapshotReason.SecondWriter::isOf)
+                        .filter(c -> repository.getMetadata().getGeneration().equals(c.getObservedGeneration()))
+                        .isPresent();
     }
 
     private static boolean isOlder(SnapshotRepository one, SnapshotRepository other) {

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.kubernetes.NamedSecrets;
@@ -21,8 +22,21 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
         if (references.cluster(repository) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
             throw new FailedException(reason, message);
         }
+        if (!Registration.of(repository).isOfOthers()) {
+            Writer.of(repository, references::credentials).ifPresent(this::requireOnly);
+        }
+    }
+
+    /** The location of a repository that another client has registered is known only from the cluster. */
+    void checkExisting(RepositoryInfo found) {
+        Writer.registered(repository, found).ifPresent(this::requireOnly);
+    }
+
+    private void requireOnly(Writer writer) {
         if (mustBeOnlyWriter(repository)) {
-            require(SnapshotReason.SecondWriter, RepositoryConflicts.other(repository, references.all()));
+            require(
+                    SnapshotReason.SecondWriter,
+                    RepositoryConflicts.other(repository, writer, references.all(), references::credentials));
         }
     }
 

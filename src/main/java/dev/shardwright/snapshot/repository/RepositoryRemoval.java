@@ -36,6 +36,7 @@ final class RepositoryRemoval implements Workflow<SnapshotRepositoryStatus> {
     /** Whether there is anything to remove. */
     static boolean isNeeded(SnapshotRepository repository) {
         return repository.getSpec().deletionPolicy() == RepositoryDeletion.Deregister
+                && !Registration.of(repository).isOfOthers()
                 && !OwnRegistrations.of(repository).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -9,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import dev.shardwright.elasticsearch.BaseUrl;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.DeploymentHealth;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -31,6 +33,8 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
             SnapshotReason.Verifying);
     /** While the repository is verified again, the earlier result is valid for this time. */
     private static final Duration WHILE_VERIFYING = RepositoryWorkflow.VERIFICATION_PERIOD.plusMinutes(2);
+
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
 
     /** A user must correct something. */
     SnapshotRepositoryStatus failed(Reason reason, String message) {
@@ -65,8 +69,11 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      *
      * @param found the registration in the cluster
      * @param own the registrations of this resource
+     * @param read the snapshot that was read; empty if there is none
      */
-    SnapshotRepositoryStatus verified(Instant at, int nodes, RepositoryInfo found, OwnRegistrations own) {
+    SnapshotRepositoryStatus verified(
+            Instant at, int nodes, RepositoryInfo found, OwnRegistrations own, Optional<String> read) {
+        Registration shown = Registration.of(wanted.name(), found);
         String others = own.include(wanted.name(), found)
                 ? ""
                 : ". This resource did not register the repository: the operator uses the existing registration,"
@@ -74,10 +81,16 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                         + wanted.name()
                         + ", which deletes no snapshot";
         String proof = (nodes == 1 ? "1 node has" : nodes + " nodes have")
-                + (resource.getSpec().readOnly() ? " read from it" : " written to it and read from it");
+                + (resource.getSpec().readOnly() || shown.isReadOnly() ? " read from it" : " written to it and read from it")
+                + (read.isEmpty() && shown.hidesMissingLocation() ? ". The directory has no snapshot, or does not exist" : "");
         return next().uuid(found.uuid().orElse(null))
                 .verifiedAt(Timestamps.text(at))
                 .verifiedNodes(nodes)
+                .readSnapshot(read.orElse(null))
+                .writesTo(Writer.registered(resource, found)
+                        .filter(writer -> wanted.isOfOthers())
+                        .map(writer -> writer.location().text())
+                        .orElse(null))
                 .registered(wanted.digest())
                 .ownRegistrations(own.digests())
                 .conditions(conditions("True", SnapshotReason.Verified, proof + others))
@@ -98,6 +111,11 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                 .filter(Duration::isPositive);
     }
 
+    /** The snapshot that the last check of the same registration has read. */
+    Optional<String> readSnapshot() {
+        return written().filter(s -> wanted.digest().equals(s.registered())).map(SnapshotRepositoryStatus::readSnapshot);
+    }
+
     private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
         return next().ownRegistrations(OwnRegistrations.of(resource).digests())
                 .conditions(conditions(ready, reason, message))
@@ -115,7 +133,28 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
     }
 
     private List<Condition> conditions(String ready, Reason reason, String message) {
-        return List.of(Conditions.of(resource, now, READY, ready, reason, message));
+        Condition result = Conditions.of(resource, now, READY, ready, reason, message);
+        return waitsTooLong(result)
+                ? List.of(
+                        result,
+                        Conditions.of(
+                                resource,
+                                now,
+                                ConditionType.Stalled.name(),
+                                "True",
+                                reason,
+                                "the repository could not be checked for " + LONGEST_WAIT.toMinutes() + " minutes: " + message))
+                : DeploymentHealth.withStalled(result);
+    }
+
+    /** The restart of a large cluster takes longer, and the ElasticCluster reports it if that stops. */
+    private boolean waitsTooLong(Condition ready) {
+        return ready.getStatus().equals("Unknown")
+                && !SnapshotReason.ClusterChanging.isOf(ready)
+                && STEPS.stream().noneMatch(step -> step.isOf(ready))
+                && Timestamps.parse(ready.getLastTransitionTime())
+                        .filter(since -> !now.isBefore(since.plus(LONGEST_WAIT)))
+                        .isPresent();
     }
 
     private Optional<SnapshotRepositoryStatus> written() {

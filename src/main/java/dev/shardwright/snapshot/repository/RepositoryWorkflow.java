@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The check of a repository, from top to bottom: it is registered, then every node verifies it. The check is repeated after
+ * The check of a repository, from top to bottom: it is registered, every node verifies it, and a snapshot is read. The check is repeated after
  * ten minutes, and earlier if something has changed.
  */
 final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
@@ -40,7 +40,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     private static final Duration POLL = Duration.ofSeconds(1);
     /** The newest snapshots are sufficient to find out who has written last. */
-    private static final int NEWEST = 50;
+    static final int NEWEST = 50;
 
     private static final String NO_CREDENTIALS = "";
 
@@ -65,10 +65,11 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     /**
      * The last verification.
      *
+     * @param cluster the UUID of the cluster. One that was created again has the same node names, but no registration
      * @param nodes the names of the nodes; empty if an earlier process of the operator has verified the repository. Then the
      *     status has their number
      */
-    private record Verification(String credentials, Optional<Set<String>> nodes) {}
+    private record Verification(String credentials, Optional<String> cluster, Optional<Set<String>> nodes) {}
 
     RepositoryWorkflow(
             WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
@@ -95,7 +96,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 if (isNew || !isVerifiedByEarlierProcess()) {
                     verify();
                 } else {
-                    memory.verification = Optional.of(new Verification(NO_CREDENTIALS, Optional.empty()));
+                    memory.verification = Optional.of(new Verification(NO_CREDENTIALS, clusterUuid(), Optional.empty()));
                 }
             }
             run.write(report().unchanged());
@@ -109,11 +110,12 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
     }
 
-    /** Whether the last verification is still valid for the same settings, credentials and nodes. */
+    /** Whether the last verification is still valid for the same settings, credentials, cluster and nodes. */
     private boolean isVerified() {
         return verifiedFor().isPresent()
                 && memory.verification
                         .filter(last -> last.credentials().equals(credentials())
+                                && last.cluster().equals(clusterUuid())
                                 && last.nodes()
                                         .filter(n -> !n.containsAll(members()))
                                         .isEmpty())
@@ -138,6 +140,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                         "reading the registration of the repository from the cluster"));
         Optional<RepositoryInfo> found = registration();
         if (isUsable(found)) {
+            found.filter(f -> wanted.isOfOthers())
+                    .ifPresent(new RepositoryPrerequisites(run.resource(), references)::checkExisting);
             return false;
         }
         if (found.filter(wanted::writesThereToo).isEmpty()) {
@@ -156,7 +160,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      * this, the repository is registered read-only, so that nothing can be damaged.
      */
     private void checkOtherWriters() {
-        Optional<String> uuid = references.clusterUuid(run.resource());
+        Optional<String> uuid = clusterUuid();
         if (uuid.isEmpty() || !RepositoryPrerequisites.mustBeOnlyWriter(run.resource())) {
             return;
         }
@@ -186,6 +190,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         run.write(report().inProgress(SnapshotReason.Verifying, "all nodes are verifying the repository"));
         Instant start = run.now();
         String credentials = credentials();
+        Optional<String> uuid = clusterUuid();
         Set<String> nodes = require(api -> api.verifyRepository(wanted.name())).stream()
                 .map(VerifiedNode::name)
                 .collect(Collectors.toSet());
@@ -203,8 +208,13 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             ? "no node has verified the repository yet"
                             : "these nodes have not verified the repository yet: " + String.join(", ", missing));
         }
-        memory.verification = Optional.of(new Verification(credentials, Optional.of(nodes)));
-        run.write(report().verified(start, nodes.size(), registered.get(), own(registered.get())));
+        Optional<String> read = new ReadCheck(
+                        cluster,
+                        Registration.of(wanted.name(), registered.get()),
+                        run.resource().getSpec().external() != null)
+                .read(report().readSnapshot());
+        memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes)));
+        run.write(report().verified(start, nodes.size(), registered.get(), own(registered.get()), read));
     }
 
     /** A server may show a registration in another form than it was sent. This form also belongs to this resource. */
@@ -268,6 +278,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 diagnosis.message()
                         + restart.map(why -> ". If you have just corrected them: " + why)
                                 .orElse(""));
+    }
+
+    private Optional<String> clusterUuid() {
+        return references.clusterUuid(run.resource());
     }
 
     private Set<String> members() {

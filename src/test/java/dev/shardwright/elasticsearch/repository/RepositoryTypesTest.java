@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -112,7 +113,11 @@ class RepositoryTypesTest {
             })
     void someLocationsAreTheSameForAllClusters(String spec, boolean isGlobal) {
         SnapshotRepository repository = repository(ES + spec);
-        assertThat(type(repository).address(repository.getSpec()).isPresent()).isEqualTo(isGlobal);
+        RepositoryType type = type(repository);
+        Map<String, String> settings = new HashMap<>(type.settings(repository));
+        settings.values().removeIf(Objects::isNull);
+        assertThat(type.storageLocation(settings, "one", Map.of()).equals(type.storageLocation(settings, "two", Map.of())))
+                .isEqualTo(isGlobal);
     }
 
     /** Elasticsearch does not start with other combinations. */

@@ -12,6 +12,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RepositoryConflictsTest {
     private static Repositories in(String endpoint, String path) {
         return repo("mine").s3(bucket(endpoint, path, null, null));
+    }
+
+    private static Optional<String> secondWriter(SnapshotRepository mine, List<SnapshotRepository> all) {
+        return Writer.of(mine, r -> Optional.empty())
+                .flatMap(writer -> RepositoryConflicts.other(mine, writer, all, r -> Optional.empty()));
     }
 
     /** Its cluster has registered it, and has written to it. */
@@ -40,10 +46,10 @@ class RepositoryConflictsTest {
     })
     void theSameBucketIsTheSameLocation(String mine, String other, boolean same) {
         SnapshotRepository older = verified(repo("other").in("else").age(60).s3(bucket(other, "p", null, null)));
-        assertThat(RepositoryConflicts.other(in(mine, "p").build(), List.of(older))
+        assertThat(secondWriter(in(mine, "p").build(), List.of(older))
                         .isPresent())
                 .isEqualTo(same);
-        assertThat(RepositoryConflicts.other(in(mine, "q").build(), List.of(older)))
+        assertThat(secondWriter(in(mine, "q").build(), List.of(older)))
                 .isEmpty();
     }
 
@@ -51,9 +57,9 @@ class RepositoryConflictsTest {
     void theOlderRepositoryHasPriority() {
         SnapshotRepository older = verified(repo("a").in("else").age(60).s3(bucket(null, null, null, null)));
         SnapshotRepository mine = in(null, null).build();
-        assertThat(RepositoryConflicts.other(mine, List.of(mine, older)).orElseThrow())
+        assertThat(secondWriter(mine, List.of(mine, older)).orElseThrow())
                 .contains("SnapshotRepository else/a");
-        assertThat(RepositoryConflicts.other(older, List.of(mine, older))).isEmpty();
+        assertThat(secondWriter(older, List.of(mine, older))).isEmpty();
     }
 
     /** Any user can put the bucket or address of another team into a resource in their own namespace. */
@@ -62,30 +68,30 @@ class RepositoryConflictsTest {
         Repositories claim =
                 repo("a").in("else").outside(true).called("mine").age(60).s3(bucket(null, null, null, null));
         SnapshotRepository mine = in(null, null).outside(true).build();
-        assertThat(RepositoryConflicts.other(mine, List.of(claim.build()))).isEmpty();
+        assertThat(secondWriter(mine, List.of(claim.build()))).isEmpty();
         assertThat(RepositoryConflicts.nameConflict(mine, List.of(claim.build())))
                 .isEmpty();
         SnapshotRepository changed = verified(claim.s3(bucket(null, "own", null, null)));
         changed.setSpec(claim.build().getSpec());
-        assertThat(RepositoryConflicts.other(mine, List.of(changed)))
+        assertThat(secondWriter(mine, List.of(changed)))
                 .as("verified elsewhere")
                 .isEmpty();
-        assertThat(RepositoryConflicts.other(mine, List.of(verified(claim)))).isPresent();
+        assertThat(secondWriter(mine, List.of(verified(claim)))).isPresent();
         assertThat(RepositoryConflicts.nameConflict(mine, List.of(verified(claim))))
                 .isPresent();
-        assertThat(RepositoryConflicts.other(mine, List.of(claim.in("ns").build())))
+        assertThat(secondWriter(mine, List.of(claim.in("ns").build())))
                 .isPresent();
     }
 
     @Test
     void aReadOnlyOrTerminatingRepositoryIsNotAWriter() {
         Repositories older = repo("a").age(60).s3(bucket(null, null, null, null));
-        assertThat(RepositoryConflicts.other(
+        assertThat(secondWriter(
                         in(null, null).build(), List.of(older.readOnly(true).build())))
                 .isEmpty();
         SnapshotRepository terminating = older.build();
         terminating.getMetadata().setDeletionTimestamp("2026-05-01T12:00:00Z");
-        assertThat(RepositoryConflicts.other(in(null, null).build(), List.of(terminating)))
+        assertThat(secondWriter(in(null, null).build(), List.of(terminating)))
                 .isEmpty();
     }
 
@@ -96,8 +102,8 @@ class RepositoryConflictsTest {
         SnapshotRepository b =
                 repo("b").age(90).s3(bucket(null, null, null, null)).build();
         SnapshotRepository mine = in(null, null).build();
-        assertThat(RepositoryConflicts.other(mine, List.of(a, b)))
-                .isEqualTo(RepositoryConflicts.other(mine, List.of(b, a)));
+        assertThat(secondWriter(mine, List.of(a, b)))
+                .isEqualTo(secondWriter(mine, List.of(b, a)));
     }
 
     @ParameterizedTest(name = "external {0}, namespace {1}, name {2}: {3}")

@@ -252,7 +252,7 @@ class RepositoryWorkflowTest {
     @ParameterizedTest
     @CsvSource({
         "false, 2 nodes have written to it and read from it",
-        "true, 2 nodes have read from it",
+        "true, '2 nodes have read from it. The directory has no snapshot, or does not exist'",
     })
     void messageSaysWhatTheNodesDid(boolean readOnly, String message) {
         world = new RepositoryWorld(repo("r").readOnly(readOnly));
@@ -350,6 +350,8 @@ class RepositoryWorkflowTest {
         "fs, /snap, readonly=true,   false, NameTaken",
         "fs, /snap, readonly=true,   true,  used",
         "fs, /snap, '',              true,  NameTaken",
+        "fs, //snap/, '',            false, used",
+        "fs, snap, '',               false, NameTaken",
         "fs, /else, '',              false, NameTaken",
         "url, /snap, '',             false, NameTaken",
     })

@@ -106,6 +106,11 @@ class RepositoryWorld extends SimulatedRepository {
         }
 
         @Override
+        public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
+            return answer("snapshot", () -> super.snapshot(repository, name));
+        }
+
+        @Override
         public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
             return answer("newestSnapshots", () -> super.newestSnapshots(repository, most));
         }
