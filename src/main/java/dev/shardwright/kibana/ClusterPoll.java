@@ -11,11 +11,13 @@ import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Target;
 import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kubernetes.BackgroundReads;
 import dev.shardwright.kubernetes.ElasticVersion;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -46,10 +48,11 @@ final class ClusterPoll {
      * The state of the cluster.
      *
      * @param versions the versions of all nodes
+     * @param oldest how many nodes have the lowest version
      * @param accepted whether every node accepts the login; true if there is none to check
-     * @param savedObjects whether there are saved objects of a Kibana; empty if this is not known
+     * @param savedObjects those of a Kibana; empty if this is not known
      */
-    record State(SortedSet<ElasticVersion> versions, boolean red, boolean accepted, Optional<Boolean> savedObjects) {}
+    record State(SortedSet<ElasticVersion> versions, int oldest, boolean red, boolean accepted, Optional<SavedObjects> savedObjects) {}
 
     /**
      * The last answer to this query; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked
@@ -85,6 +88,7 @@ final class ClusterPoll {
                 .isEmpty();
         return Reply.answer(new State(
                 new TreeSet<>(versions),
+                Collections.frequency(versions, Collections.min(versions, ElasticVersion::compareTo)),
                 health.status() == ClusterHealth.Status.RED,
                 accepted,
                 query.savedObjects() ? savedObjects(query.target()) : Optional.empty()));
@@ -115,11 +119,11 @@ final class ClusterPoll {
                                 && (problem == FailureKind.UNAUTHORIZED || problem == FailureKind.FORBIDDEN));
     }
 
-    private static Optional<Boolean> savedObjects(Target target) {
+    private static Optional<SavedObjects> savedObjects(Target target) {
         try (HttpData cluster = new HttpData(target)) {
             return cluster.indices(INDICES).asOptional().flatMap(outcome -> switch (outcome) {
-                case Outcome.Accepted<List<IndexDetails>>(var found) -> Optional.of(!found.isEmpty());
-                case Outcome.Refused<List<IndexDetails>> refused -> Optional.<Boolean>empty();
+                case Outcome.Accepted<List<IndexDetails>>(var found) -> Optional.of(SavedObjects.in(found));
+                case Outcome.Refused<List<IndexDetails>> refused -> Optional.<SavedObjects>empty();
             });
         }
     }

@@ -13,6 +13,7 @@ import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.PodTemplateRule;
+import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.SettingsRule;
 import dev.shardwright.kibana.resources.KibanaInputs;
 import dev.shardwright.kibana.resources.KibanaObjects;
@@ -37,7 +38,7 @@ import java.util.stream.Collectors;
  *
  * @param target the address of the cluster, if it is known
  * @param login a user that the cluster accepts
- * @param savedObjects whether the cluster has saved objects; empty if this is not known
+ * @param savedObjects those in the cluster; empty if they are not known
  * @param findings gets the problems that do not prevent other changes
  * @param obstacles gets those that do
  */
@@ -46,7 +47,7 @@ record KibanaConfiguration(
         Instant now,
         Optional<Target> target,
         Optional<Login> login,
-        Optional<Boolean> savedObjects,
+        Optional<SavedObjects> savedObjects,
         List<Finding> findings,
         List<Finding> obstacles) {
 
@@ -62,9 +63,13 @@ record KibanaConfiguration(
         if (!obstacles.isEmpty() || keys.isEmpty() || target.isEmpty() || login.isEmpty() || spec.paused()) {
             return view.unchanged();
         }
+        Optional<ElasticVersion> allowed = afterSnapshot(version);
+        if (allowed.isEmpty()) {
+            return Optional.empty();
+        }
         KibanaInputs inputs = new KibanaInputs(
                 view.kibana(),
-                afterSnapshot(version),
+                allowed.get(),
                 KibanaCluster.connection(view.kibana(), target.get()),
                 login.get(),
                 keys.get(),
@@ -75,14 +80,16 @@ record KibanaConfiguration(
 
     /**
      * Before an upgrade, a Snapshot is taken: only when nothing else prevents the upgrade, so that it has the latest saved
-     * objects. Until then, Kibana keeps its version.
+     * objects. Until then, Kibana keeps its version, or does not start.
      */
-    private ElasticVersion afterSnapshot(ElasticVersion wanted) {
-        Optional<ElasticVersion> running = view.running().filter(version -> !version.equals(wanted));
-        Optional<Finding> wait = running.flatMap(
+    private Optional<ElasticVersion> afterSnapshot(ElasticVersion wanted) {
+        Optional<ElasticVersion> before = view.running()
+                .or(() -> savedObjects.flatMap(SavedObjects::version))
+                .filter(version -> !version.equals(wanted));
+        Optional<Finding> wait = before.flatMap(
                 version -> new UpgradeSnapshot(view.tools().client(), view.kibana()).require(version, wanted));
         wait.ifPresent(findings::add);
-        return wait.isPresent() ? running.get() : wanted;
+        return wait.isPresent() ? view.running() : Optional.of(wanted);
     }
 
     private Map<String, String> secureSettings(ElasticVersion version) {
@@ -127,7 +134,7 @@ record KibanaConfiguration(
                 secure.getOrDefault(
                         KeysRule.EARLIER,
                         String.valueOf(YmlSettings.flatten(spec.config()).get(KeysRule.EARLIER))),
-                savedObjects,
+                savedObjects.map(SavedObjects::exist),
                 view.mayNeedKeys() ? keysOfEarlier() : Optional.empty());
         return switch (rule) {
             case KeysRule.Use(var keys) -> Optional.of(keys);

@@ -16,15 +16,18 @@ import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.LoginRule;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
+import dev.shardwright.kibana.resources.EvictableVolumes;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kibana.resources.KibanaYml;
 import dev.shardwright.kibana.resources.Rendering;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.snapshot.clusters.ErrorText;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,9 +37,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One reconcile of one Kibana: checks the rules, writes its objects, and creates its status. */
 final class KibanaReconciliation {
+    private static final Logger LOG = LoggerFactory.getLogger(KibanaReconciliation.class);
+
     /** How long an answer of the cluster is valid while nothing changes. */
     private static final Duration STEADY = Duration.ofMinutes(1);
 
@@ -55,7 +62,7 @@ final class KibanaReconciliation {
         this.kibana = kibana;
         this.spec = kibana.getSpec();
         this.now = now;
-        this.view = KibanaView.of(tools, kibana);
+        this.view = KibanaView.of(tools, kibana, now);
         this.running = view.running();
     }
 
@@ -68,6 +75,12 @@ final class KibanaReconciliation {
     record Result(Optional<KibanaStatus> status, Duration next) {}
 
     Result run() {
+        Optional<Finding> orphans = new KibanaOrphans(tools, kibana).adopt();
+        if (orphans.isPresent()) {
+            findings.add(orphans.get());
+            return new Result(Optional.of(status(Optional.empty(), Optional.empty())), next(findings, STEADY));
+        }
+        annotatePods();
         KibanaCluster cluster = KibanaCluster.of(kibana, tools.clusters(), view.secrets());
         view.apply(Service.class, KibanaObjects.service(kibana)).ifPresent(findings::add);
         Optional<Login> before = view.deployed().flatMap(d -> KibanaYml.login(d.yml()));
@@ -81,15 +94,31 @@ final class KibanaReconciliation {
         Optional<Reply<ClusterPoll.State>> answer = target.flatMap(to -> tools.poll()
                 .latest(
                         ResourceID.fromResource(kibana),
-                        new ClusterPoll.Query(to, login.filter(l -> isNew), view.mayNeedKeys()),
+                        new ClusterPoll.Query(to, login.filter(l -> isNew), view.mayNeedKeys() || running.isEmpty()),
                         maxAge));
         if (target.isPresent() && answer.isEmpty()) {
             return new Result(Optional.empty(), STEADY); // the answer causes a reconcile
         }
         ClusterState state = state(cluster, answer);
-        Optional<Rendering> current =
-                configure(version(state), cluster, target, login, before, answer.flatMap(Reply::asOptional));
-        return new Result(Optional.of(status(current, state)), next(findings, maxAge));
+        Optional<ClusterPoll.State> facts = answer.flatMap(Reply::asOptional);
+        Optional<Rendering> current = configure(version(state, facts), cluster, target, login, before, facts);
+        Optional<Finding> noAnswer =
+                state instanceof ClusterState.Unknown(Finding why) ? Optional.of(why) : Optional.empty();
+        return new Result(Optional.of(status(current, noAnswer)), next(findings, maxAge));
+    }
+
+    /** A change of the pod template would restart the pods. After a failure, the next reconcile tries again. */
+    private void annotatePods() {
+        for (Pod pod : tools.objects().list(Pod.class, kibana)) {
+            if (!spec.paused() && running.isPresent() && EvictableVolumes.isMissingIn(pod)) {
+                try {
+                    Pod changed = tools.api().patchMetadata(pod, Map.of(), EvictableVolumes.ANNOTATION);
+                    tools.objects().remember(Pod.class, changed, Optional.of(pod));
+                } catch (KubernetesClientException e) {
+                    LOG.debug("pod {} was not annotated", pod.getMetadata().getName(), e);
+                }
+            }
+        }
     }
 
     /** When a user must do something, an event usually reports it. So the operator tries again less often. */
@@ -147,11 +176,20 @@ final class KibanaReconciliation {
         };
     }
 
-    private Optional<ElasticVersion> version(ClusterState state) {
+    private Optional<ElasticVersion> version(ClusterState state, Optional<ClusterPoll.State> facts) {
         Optional<ElasticVersion> wanted = ElasticVersion.parse(spec.version());
         VersionRule rule = VersionRule.decide(wanted, state, running, goal(wanted, state));
-        rule.finding().ifPresent(findings::add);
+        if (running.isEmpty()) {
+            rule = rule.forFirstStart(facts.flatMap(ClusterPoll.State::savedObjects));
+        }
+        rule.finding().map(why -> withProgress(why, facts)).ifPresent(findings::add);
         return rule.version();
+    }
+
+    private static Finding withProgress(Finding why, Optional<ClusterPoll.State> facts) {
+        return facts.filter(known -> why.reason() == KibanaReason.WaitingForVersion)
+                .map(known -> new Finding(why.reason(), why.message() + " (nodes with it: " + known.oldest() + ")"))
+                .orElse(why);
     }
 
     /** The version in the spec of the cluster. It matters only while Kibana is to be newer than the nodes. */
@@ -213,11 +251,11 @@ final class KibanaReconciliation {
                 .or(() -> view.apply(Deployment.class, KibanaObjects.deployment(kibana, next, stopFirst)));
     }
 
-    private KibanaStatus status(Optional<Rendering> current, ClusterState state) {
+    private KibanaStatus status(Optional<Rendering> current, Optional<Finding> noAnswer) {
         boolean isComplete = current.filter(c -> view.rollout().isComplete(c.revision(), spec.replicas()))
                 .isPresent();
-        Optional<Finding> noAnswer =
-                state instanceof ClusterState.Unknown(Finding why) ? Optional.of(why) : Optional.empty();
+        KibanaConditions conditions = new KibanaConditions(
+                kibana, view.rollout(), isComplete, noAnswer, view.refusal(), findings, address(), now);
         return new KibanaStatus(
                 kibana.getMetadata().getGeneration(),
                 view.rollout()
@@ -234,7 +272,8 @@ final class KibanaReconciliation {
                 current.filter(c -> isComplete)
                         .map(Rendering::trustedAuthorities)
                         .orElse(null),
-                new KibanaConditions(kibana, view.rollout(), isComplete, noAnswer, findings, address(), now).all());
+                conditions.waitingSince(),
+                conditions.all());
     }
 
     private String address() {

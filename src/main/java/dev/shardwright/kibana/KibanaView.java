@@ -6,7 +6,6 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.kibana.plan.Finding;
-import dev.shardwright.kibana.plan.PodState;
 import dev.shardwright.kibana.plan.Rollout;
 import dev.shardwright.kibana.resources.Rendering;
 import dev.shardwright.kubernetes.ApplyFailure;
@@ -21,10 +20,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A Kibana and its objects at the start of a reconcile.
@@ -40,16 +41,14 @@ record KibanaView(
         Optional<Rendering> deployed,
         Rollout rollout) {
 
-    static KibanaView of(KibanaContext tools, Kibana kibana) {
+    static KibanaView of(KibanaContext tools, Kibana kibana, Instant now) {
         String config = KibanaNames.config(kibana.getMetadata().getName());
         return new KibanaView(
                 tools,
                 kibana,
                 tools.secrets().of(ResourceID.fromResource(kibana), named(kibana)),
                 own(tools, kibana, Secret.class, config).flatMap(Rendering::read),
-                new Rollout(tools.objects().list(Pod.class, kibana).stream()
-                        .map(PodState::of)
-                        .toList()));
+                Rollout.of(tools.objects().list(Pod.class, kibana), now));
     }
 
     private static Set<String> named(Kibana kibana) {
@@ -81,7 +80,7 @@ record KibanaView(
         return keysSecret(kibana);
     }
 
-    /** Whether keys may have to be created. Only then the cluster is searched for saved objects. */
+    /** Whether keys may have to be created. */
     boolean mayNeedKeys() {
         return deployed.isEmpty() && secrets.get(keysSecret()).isEmpty();
     }
@@ -102,6 +101,15 @@ record KibanaView(
         return deployment()
                 .flatMap(found -> Rendering.version(found.getSpec().getTemplate()))
                 .or(() -> deployed.flatMap(Rendering::version));
+    }
+
+    /** Why Kubernetes does not create pods, for example because of a quota. */
+    Optional<String> refusal() {
+        return deployment().map(Deployment::getStatus).stream()
+                .flatMap(status -> status.getConditions().stream())
+                .filter(c -> "ReplicaFailure".equals(c.getType()) && "True".equals(c.getStatus()))
+                .flatMap(c -> Stream.ofNullable(c.getMessage()))
+                .findFirst();
     }
 
     private Optional<Deployment> deployment() {

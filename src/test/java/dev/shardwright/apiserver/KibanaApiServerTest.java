@@ -7,18 +7,23 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kubernetes.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -269,6 +274,98 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(statefulSet("es-master").getMetadata().getUid()).isEqualTo(master);
     }
 
+    /** As Velero does: all objects come back, without status, UID, owners and field managers. */
+    @Test
+    void isPutBackWithItsObjectsAndAdoptsThemWithConsent() {
+        apply("");
+        patiently().until(() -> deployment() != null);
+        startPod("1");
+        becomes("Ready", "True Available");
+        PodTemplateSpec template = deployment().getSpec().getTemplate();
+        Map<String, String> keys = secret("kb-encryption-keys").getData();
+        List<HasMetadata> backup = owned();
+        client.resource(live()).delete();
+        deleteChildren();
+        client.resource(secret("kb-encryption-keys")).delete(); // the configuration of the pods has the keys too
+        savedObjects(".kibana_8.19.21_001", ".kibana");
+        for (HasMetadata object : backup) {
+            object.setMetadata(object.getMetadata()
+                    .edit()
+                    .withUid(null)
+                    .withResourceVersion(null)
+                    .withOwnerReferences()
+                    .withManagedFields()
+                    .build());
+            client.resource(object).create();
+        }
+        catchUp();
+        apply("version: 8.18.0");
+        becomes("Stalled", "True NameTaken");
+        assertThat(condition("Stalled").getMessage()).contains("Deployment kb-kibana", "shardwright.dev/adopt-orphans");
+        assertThat(owned()).isEmpty();
+
+        edit(live(), kibana -> {
+            kibana.getMetadata().setAnnotations(Map.of("shardwright.dev/adopt-orphans", "true"));
+            return kibana;
+        });
+        touch(deployment(), 1);
+        becomes("Stalled", "True IncompatibleVersion");
+        apply("");
+        startPod("2");
+        becomes("Reconciling", "False Done");
+        becomes("Ready", "True Available");
+        settle();
+        assertThat(owned()).hasSameSizeAs(backup);
+        assertThat(deployment().getSpec().getTemplate()).as("no pod restarts").isEqualTo(template);
+        assertThat(secret("kb-encryption-keys").getData()).isEqualTo(keys);
+
+        upgradeCluster("9.5.0");
+        patiently().until(() -> image().endsWith(":9.5.0"));
+        assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
+    }
+
+    /** As GitOps does. Only the cluster knows which version has migrated the saved objects. */
+    @Test
+    void isPutBackAloneAndNeitherDowngradesNorUpgradesWithoutASnapshot() {
+        repository();
+        secret("kb-encryption-keys", KeysRule.NAMES.stream().collect(Collectors.toMap(key -> key, key -> "k".repeat(32))));
+        savedObjects(".kibana_8.7.0_001", ".kibana", ".kibana_8.18.0");
+        savedObjects(".kibana_9.5.0_001"); // of a migration that failed
+        apply("version: 8.17.0");
+        becomes("Stalled", "True IncompatibleVersion");
+        assertThat(condition("Stalled").getMessage()).contains("use 8.18.0 or later");
+        assertThat(deployment()).isNull();
+
+        search.finishes(false);
+        apply("");
+        becomes("Reconciling", "True TakingSnapshot");
+        assertThat(deployment()).isNull();
+        search.finishes(true);
+        patiently().until(() -> deployment() != null);
+        assertThat(image()).endsWith(":8.19.21");
+        assertThat(snapshots()).hasSize(1);
+    }
+
+    @Test
+    void aPodOfAnEarlierOperatorGetsTheAnnotationForTheAutoscalerWhileItRuns() {
+        String key = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+        apply("");
+        patiently().until(() -> deployment() != null);
+        startPod("1");
+        var pod = client.pods().inNamespace(namespace).withName("kb-kibana-1");
+        Pod without = pod.patch(
+                PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": {\"" + key + "\": null}}}");
+        assertThat(without.getMetadata().getAnnotations()).doesNotContainKey(key);
+        patiently().untilAsserted(() -> assertThat(pod.get().getMetadata().getAnnotations()).containsEntry(key, "data,logs,tmp"));
+        assertThat(deployment().getMetadata().getGeneration()).isEqualTo(1);
+    }
+
+    private void savedObjects(String name, String... aliases) {
+        FakeIndex index = new FakeIndex(name, name, 1, Map.of());
+        List.of(aliases).forEach(alias -> index.aliases.put(alias, false));
+        search.change(c -> c.add(index));
+    }
+
     private Kibana kibana(String spec) {
         return io.fabric8.kubernetes.client.utils.Serialization.unmarshal(
                 "apiVersion: shardwright.dev/v1alpha1\nkind: Kibana\nmetadata: {name: kb, namespace: " + namespace
@@ -393,6 +490,10 @@ class KibanaApiServerTest extends OperatorTest {
     private void deleteChildren() {
         catchUp(); // An operator that has not seen the deletion of the Kibana creates them again.
         deletePods();
+        owned().forEach(o -> client.resource(o).delete());
+    }
+
+    private List<HasMetadata> owned() {
         List<HasMetadata> owned = new java.util.ArrayList<>();
         owned.add(deployment());
         owned.addAll(client.secrets()
@@ -405,9 +506,9 @@ class KibanaApiServerTest extends OperatorTest {
                 .withLabel("shardwright.dev/kibana")
                 .list()
                 .getItems());
-        owned.stream()
+        return owned.stream()
                 .filter(o -> o != null && !o.getMetadata().getOwnerReferences().isEmpty())
-                .forEach(o -> client.resource(o).delete());
+                .toList();
     }
 
     private static String text(Secret secret, String key) {

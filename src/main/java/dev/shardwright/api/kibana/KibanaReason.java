@@ -49,7 +49,7 @@ public enum KibanaReason implements Reason {
     NameTaken(
             true,
             "an object that the operator needs to create already exists and does not belong to this Kibana",
-            "delete or rename the object, or give the Kibana another name"),
+            "[adopt it](kibana.md#put-a-kibana-back), delete or rename the object, or give the Kibana another name"),
     KeysLost(
             true,
             "the cluster has saved objects of Kibana, and the [encryption keys](kibana.md#encryption-keys) are missing or"
@@ -68,10 +68,14 @@ public enum KibanaReason implements Reason {
             "the Snapshot before an upgrade of Kibana failed, or the repository for it is not ready. Kibana keeps its"
                     + " version",
             "the message says how to try again, or to upgrade without a Snapshot"),
+    NoProgress(
+            true,
+            "Kibana has waited for 15 minutes without progress. The operator keeps trying, and interrupts nothing",
+            "the message says what it waits for"),
     OOMKilled(true, "Kibana needed more memory than its limit", "increase `resources.limits.memory`"),
     PodsFailing(
             true,
-            "the containers of a pod cannot start; the message says why",
+            "the containers of a pod cannot start, or it has had no node or no image for ten minutes; the message says why",
             "see the message. Typical causes: the image, memory, a setting");
 
     private final boolean actionNeeded;

@@ -34,6 +34,9 @@ public record KibanaStatus(
                         + " that replaces its authorities waits for it.")
         String trustedAuthorities,
 
+        @JsonPropertyDescription("While a change is in progress: when it last made progress (RFC 3339).")
+        String waitingSince,
+
         @JsonPropertyDescription(
                 "Ready: all pods answer requests. Reconciling: a change is in progress. Stalled: a user must do something.")
         List<Condition> conditions)

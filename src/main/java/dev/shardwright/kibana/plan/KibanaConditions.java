@@ -6,6 +6,9 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.DeploymentHealth;
+import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
  * @param rollout its pods
  * @param isComplete whether all of them have the current configuration
  * @param noAnswer why the cluster does not answer, if it does not
+ * @param refusal why Kubernetes does not create pods, if it does not
  * @param findings what prevents a change, the most important first
  * @param address where it can be opened
  */
@@ -26,13 +30,19 @@ public record KibanaConditions(
         Rollout rollout,
         boolean isComplete,
         Optional<Finding> noAnswer,
+        Optional<String> refusal,
         List<Finding> findings,
         String address,
         Instant now) {
 
     /** Ready, Reconciling and Stalled. */
     public List<Condition> all() {
-        return List.of(ready(), reconciling(), stalled());
+        return DeploymentHealth.stalledFirst(List.of(ready(), reconciling(), stalled()));
+    }
+
+    /** The value for status.waitingSince; null if nothing is in progress. */
+    public String waitingSince() {
+        return WaitRule.since(kibana, reconciling(), rollout, now).map(Timestamps::text).orElse(null);
     }
 
     private Condition ready() {
@@ -79,12 +89,32 @@ public record KibanaConditions(
 
     private Condition stalled() {
         return problem()
+                .or(this::longWait)
                 .map(p -> of(ConditionType.Stalled, "True", p.reason(), p.message()))
                 .orElseGet(() -> of(
                         ConditionType.Stalled,
                         "False",
                         ConditionReason.NoActionNeeded,
                         "there is no problem that needs an action"));
+    }
+
+    private Optional<Finding> longWait() {
+        return WaitRule.since(kibana, reconciling(), rollout, now)
+                .filter(since -> !now.isBefore(since.plus(WaitRule.LONGEST)))
+                .map(since -> new Finding(
+                        KibanaReason.NoProgress, "no progress since " + Timestamps.text(since) + ": " + cause()));
+    }
+
+    private String cause() {
+        return findings.stream()
+                .findFirst()
+                .or(rollout::problem)
+                .map(Finding::message)
+                .or(() -> refusal.map(why -> "Kubernetes does not create a pod: " + why))
+                .or(() -> noAnswer.map(Finding::message))
+                .or(rollout::activity)
+                .orElse("the wanted pods are not created: see kubectl describe deployment "
+                        + KibanaNames.deployment(kibana.getMetadata().getName()));
     }
 
     private Optional<Finding> problem() {

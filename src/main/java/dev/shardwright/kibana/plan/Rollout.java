@@ -1,8 +1,12 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.kubernetes.ElasticVersion;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The pods of a Kibana.
@@ -10,6 +14,16 @@ import java.util.Optional;
  * @param pods all pods, also those that are being deleted
  */
 public record Rollout(List<PodState> pods) {
+    /** Without pods that have ended, for example by an eviction: they are replaced, but can stay for a long time. */
+    public static Rollout of(List<Pod> pods, Instant now) {
+        return new Rollout(pods.stream()
+                .filter(pod -> pod.getStatus() == null
+                        || Stream.of("Failed", "Succeeded").noneMatch(phase -> phase.equals(pod.getStatus().getPhase())))
+                .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
+                .map(pod -> PodState.of(pod, now))
+                .toList());
+    }
+
     /** How many pods answer requests. */
     public int ready() {
         return (int) pods.stream().filter(PodState::ready).count();
@@ -50,7 +64,20 @@ public record Rollout(List<PodState> pods) {
         return pods.stream().flatMap(pod -> pod.version().stream()).min(ElasticVersion::compareTo);
     }
 
+    /** When the last pod became ready. */
+    Optional<Instant> lastStart() {
+        return pods.stream().flatMap(pod -> pod.readySince().stream()).max(Comparator.naturalOrder());
+    }
+
+    /** What the first pod that is not ready does. */
+    Optional<String> activity() {
+        return pods.stream().filter(pod -> !pod.ready()).map(PodState::activity).findFirst();
+    }
+
+    /** Why a pod does not start. Problems that need an action come first. */
     public Optional<Finding> problem() {
-        return pods.stream().flatMap(pod -> pod.problem().stream()).findFirst();
+        return pods.stream()
+                .flatMap(pod -> pod.problem().stream())
+                .min(Comparator.comparing(problem -> !problem.reason().isActionNeeded()));
     }
 }

@@ -82,13 +82,40 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> fi
                             + ": remove spec.version, so that Kibana follows the cluster, or set it to " + lowest);
         }
         if (running.filter(now -> now.compareTo(target) > 0).isPresent()) {
-            return keep(
-                    running,
-                    KibanaReason.IncompatibleVersion,
-                    "Kibana " + running.get() + " has migrated the saved objects, and version " + target
-                            + " cannot read them: use " + running.get() + " or later");
+            return downgrade(running, running.get(), target);
         }
         return new VersionRule(Optional.of(target), Optional.empty());
+    }
+
+    /**
+     * The decision for a Kibana that has no Deployment. An earlier one may have migrated the saved objects.
+     *
+     * @param saved empty if they are not known
+     */
+    public VersionRule forFirstStart(Optional<SavedObjects> saved) {
+        if (version.isEmpty()) {
+            return this;
+        }
+        if (saved.isEmpty()) {
+            return keep(
+                    Optional.empty(),
+                    KibanaReason.WaitingForCluster,
+                    "it is not known yet whether the cluster has saved objects of an earlier Kibana");
+        }
+        return saved.get()
+                .version()
+                .filter(migrated -> migrated.compareTo(version.get()) > 0)
+                .map(migrated -> downgrade(Optional.empty(), migrated, version.get()))
+                .orElse(this);
+    }
+
+    private static VersionRule downgrade(
+            Optional<ElasticVersion> running, ElasticVersion migrated, ElasticVersion target) {
+        return keep(
+                running,
+                KibanaReason.IncompatibleVersion,
+                "Kibana " + migrated + " has migrated the saved objects, and version " + target
+                        + " cannot read them: use " + migrated + " or later");
     }
 
     private static VersionRule keep(Optional<ElasticVersion> running, KibanaReason reason, String message) {

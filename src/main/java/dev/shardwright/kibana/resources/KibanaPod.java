@@ -101,6 +101,8 @@ final class KibanaPod {
         PodTemplateSpec merged = UserContainers.complete(own, TemplateOverlay.merge(own, overlay));
         return new PodTemplateSpecBuilder(merged)
                 .editMetadata()
+                .addToAnnotations(EvictableVolumes.ANNOTATION)
+                .addToAnnotations(merged.getMetadata().getAnnotations()) // a user can name more volumes
                 .addToLabels(own.getMetadata().getLabels())
                 .addToAnnotations(own.getMetadata().getAnnotations())
                 .endMetadata()
@@ -218,7 +220,7 @@ final class KibanaPod {
         if (inputs.certificate().isPresent()) {
             volumes.add(secret("http-certs", KibanaNames.httpCertificates(name)));
         }
-        for (String directory : List.of("data", "logs", "tmp")) {
+        for (String directory : EvictableVolumes.NAMES) {
             volumes.add(new VolumeBuilder()
                     .withName(directory)
                     .withNewEmptyDir()

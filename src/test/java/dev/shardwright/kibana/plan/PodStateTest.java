@@ -6,6 +6,7 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.kubernetes.ElasticVersion;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,6 @@ class PodStateTest {
         return PodState.of(Serialization.unmarshal("""
                 metadata: {name: kb-kibana-1, annotations: {shardwright.dev/version: "%s"}}
                 spec: {containers: [{name: kibana}]}
-                """.formatted(version) + status, Pod.class));
+                """.formatted(version) + status, Pod.class), Instant.EPOCH);
     }
 }

@@ -57,6 +57,22 @@ class RenderingTest {
                 .isEqualTo("mine:1");
     }
 
+    @Test
+    void theAutoscalerMayRemoveEveryEmptyDirUnlessTheUserSaysOtherwise() {
+        String key = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+        PodTemplateSpec template = Rendering.of(inputs(), Optional.empty(), REGISTRY).template();
+        assertThat(template.getMetadata().getAnnotations())
+                .containsEntry(
+                        key,
+                        template.getSpec().getVolumes().stream()
+                                .filter(volume -> volume.getEmptyDir() != null)
+                                .map(volume -> volume.getName())
+                                .collect(Collectors.joining(",")));
+        fields = "podTemplate: {metadata: {annotations: {" + key + ": tmp}}}\n";
+        assertThat(Rendering.of(inputs(), Optional.empty(), REGISTRY).template().getMetadata().getAnnotations())
+                .containsEntry(key, "tmp");
+    }
+
     /** While the new pods cannot start, a container of an old pod can restart, and must find its own configuration. */
     @Test
     void oldPodsKeepTheirFilesUntilAllAreReplaced() {
@@ -86,7 +102,7 @@ class RenderingTest {
     /** @param ready the configurations of the pods that are ready */
     private Secret config(Rendering rendering, Optional<Secret> before, Rendering... ready) {
         Rollout rollout = new Rollout(Stream.of(ready)
-                .map(r -> new PodState(r.version(), r.revision(), true, false, Optional.empty()))
+                .map(r -> new PodState(r.version(), r.revision(), true, false, Optional.empty(), Optional.empty(), ""))
                 .toList());
         return rendering.config(inputs().kibana(), before, rollout);
     }
