@@ -20,13 +20,14 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "the spec has a value that is not valid: a setting in `config` that the operator sets itself, a heap"
-                    + " above the memory limit, a downgrade, an invalid user or role. The message names the field",
+                    + " above the memory limit, a downgrade, a smaller `storage.size`, an invalid user or role. The message names the field",
             "correct it"),
     NotAllowed(
             Stalled,
             "True",
             "the operator has no permission to read Kubernetes nodes, which `placement.zoneKey` needs, or the label"
-                    + " is not allowed: see [zones](pods.md#hosts-zones-memory)",
+                    + " is not allowed: see [zones](pods.md#hosts-zones-memory). Or `storage.replaceLostVolumeAfter` is set, and"
+                    + " `deploy/lost-volumes` is not installed: see [hosts](hosts.md)",
             "the message says how to grant the permission, or which labels are allowed"),
     SecretMissing(
             Stalled,
@@ -140,7 +141,8 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "somebody deleted the volume claim of a running node, and no other node has all of its data. When the pod stops,"
-                    + " Kubernetes deletes the volume",
+                    + " Kubernetes deletes the volume. Or a volume [must be replaced](hosts.md), and it has the only copy of a"
+                    + " shard or belongs to the only master node",
             "act now, and do not stop the pod: see [deleted volume claims](operations.md#deleted-volume-claims)"),
     KeptVolumesWithoutMaster(
             Stalled,
@@ -179,8 +181,8 @@ public enum ConditionReason implements Reason {
     PodsPending(
             Stalled,
             "False",
-            "pods wait for a host, a volume or an image. This often ends by itself, for example when an autoscaler adds a host",
-            "see the message. After ten minutes, `Stalled` is True"),
+            "pods wait for a host, a volume or an image, or terminate late. This often ends by itself, for example when an autoscaler adds a host",
+            "see the message. After at most ten minutes, `Stalled` is True"),
     ActionRecommended(
             Stalled,
             "False",

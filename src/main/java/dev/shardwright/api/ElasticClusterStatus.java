@@ -58,4 +58,9 @@ public record ElasticClusterStatus(
         certificates = Copies.of(certificates);
         conditions = Copies.of(conditions);
     }
+
+    /** Whether an operator has written it. The CRD gives a resource without a status one with the generation -1. */
+    public boolean wasWritten() {
+        return observedGeneration == null || observedGeneration >= 0;
+    }
 }

@@ -1,8 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.Set;
-import java.util.Objects;
-import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.capacity.CapacityRisk;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
@@ -10,12 +7,16 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.elasticsearch.Awareness;
+import dev.shardwright.elasticsearch.ClusterHealth;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -74,8 +75,9 @@ public final class DiskPollPolicy {
                 || report.seen().elasticsearch().known().isEmpty()) {
             return Optional.empty();
         }
+        boolean red = report.seen().elasticsearch().known().orElseThrow().health().status() == ClusterHealth.Status.RED;
         return Optional.of(
-                report.capacity().filter(CapacityRisk::exists).isPresent()
+                red || report.capacity().filter(CapacityRisk::exists).isPresent()
                         ? AT_RISK
                         : OTHERWISE.plusMinutes(Math.floorMod(id.hashCode(), SPREAD_MINUTES)));
     }

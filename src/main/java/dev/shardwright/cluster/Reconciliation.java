@@ -11,6 +11,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.plan.QuantityNotation;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.status.ProgressWatch;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.ApplyFailure;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -25,6 +26,7 @@ public final class Reconciliation {
     private final PollPolicy polls = new PollPolicy();
     private final CapacityWatch capacity = new CapacityWatch();
     private final UnreadyWatch unready = new UnreadyWatch();
+    private final ProgressWatch progress = new ProgressWatch();
 
     /** Manages the credentials of a cluster. */
     public interface CredentialsSource {
@@ -52,7 +54,7 @@ public final class Reconciliation {
         List<ApplyFailure> failures = executor.act(cluster, seen, plan, credentials);
         List<AutoscalingStatus> sizes = Autoscaler.decide(cluster, seen, plan, now);
         PollMode pollMode = polls.of(ResourceID.fromResource(cluster), plan);
-        return new ReconcileResult(
+        return progress.follow(new ReconcileResult(
                 cluster,
                 seen,
                 plan,
@@ -62,12 +64,13 @@ public final class Reconciliation {
                 pollMode,
                 capacity.of(cluster, seen, plan, now),
                 unready.of(ResourceID.fromResource(cluster), seen, plan, now),
-                now);
+                now));
     }
 
     void forget(ResourceID id) {
         polls.forget(id);
         capacity.forget(id);
         unready.forget(id);
+        progress.forget(id);
     }
 }

@@ -14,8 +14,12 @@ import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.kubernetes.ClientKubernetesApi;
+import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,6 +40,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the operator writes when a cluster changes. The test simulates the Kubernetes controllers. */
@@ -136,6 +141,49 @@ class ChangesApiServerTest extends OperatorTest {
                 .containsEntry(Labels.POOL, "data");
         assertThat(claim("data", 0).getSpec().getStorageClassName()).isEqualTo(STORAGE_CLASS);
         assertThat(uid("es-data")).as("the same StatefulSet").isEqualTo(template);
+    }
+
+    @Test
+    void failedResizeIsReportedAndTakenBack() {
+        String sized = SMALL.replace("roles: [data], storage: {size: 1Gi}", "roles: [data], storage: {size: %s}");
+        create("es", SMALL);
+        patiently().until(() -> statefulSet("es-data") != null);
+        boundClaim("data", 0);
+        update("es", sized.formatted("100Ti"));
+        patiently().untilAsserted(() -> assertThat(requested("data", 0)).isEqualTo(new Quantity("100Ti")));
+
+        warn(claim("data", 0), "VolumeResizeFailed", "larger than the limit of 16 TiB");
+        patiently().untilAsserted(() -> assertThat(stalled()).contains("data-es-data-0", "limit of 16 TiB"));
+
+        update("es", sized.formatted("1Gi"));
+        patiently().untilAsserted(() -> assertThat(stalled()).isEqualTo("no action needed"));
+        assertThat(requested("data", 0)).isEqualTo(new Quantity("100Ti"));
+    }
+
+    @Test
+    void eventsOfAPodAreQuoted() {
+        create("es", SMALL);
+        patiently().until(() -> statefulSet("es-data") != null);
+        Pod pod = podOf(statefulSet("es-data"));
+        warn(pod, "BackOff", "is in the status of the pod");
+        warn(pod, "FailedAttachVolume", "Multi-Attach error");
+        patiently().untilAsserted(() -> assertThat(stalled())
+                .contains("FailedAttachVolume: Multi-Attach error")
+                .doesNotContain("BackOff"));
+    }
+
+    @Test
+    void emptyStorageClassNameMeansNoClass() {
+        create("es", SMALL.replace("[data], storage: {size: 1Gi}", "[data], storage: {size: 1Gi, storageClassName: ''}"));
+        patiently().until(() -> statefulSet("es-data") != null);
+        settle();
+        assertThat(Stream.of("es-data", "es-master").map(name -> statefulSet(name)
+                        .getSpec()
+                        .getVolumeClaimTemplates()
+                        .getFirst()
+                        .getSpec()
+                        .getStorageClassName()))
+                .containsExactly("", null);
     }
 
     /** Otherwise a new password, or the right to take snapshots, reaches the nodes after up to 90 s. */
@@ -306,6 +354,29 @@ class ChangesApiServerTest extends OperatorTest {
                 .withObservedGeneration(s.getMetadata().getGeneration())
                 .endStatus()
                 .build());
+    }
+
+    private String stalled() {
+        return Conditions.find(live("es"), "Stalled").map(Condition::getMessage).orElse("");
+    }
+
+    private void warn(HasMetadata object, String reason, String message) {
+        client.resource(new EventBuilder()
+                        .withNewMetadata()
+                        .withNamespace(namespace)
+                        .withGenerateName("event-")
+                        .endMetadata()
+                        .withNewInvolvedObject()
+                        .withKind(object.getKind())
+                        .withNamespace(namespace)
+                        .withName(object.getMetadata().getName())
+                        .withUid(object.getMetadata().getUid())
+                        .endInvolvedObject()
+                        .withType("Warning")
+                        .withReason(reason)
+                        .withMessage(message)
+                        .build())
+                .create();
     }
 
     /** Creates a bound volume claim, as the StatefulSet controller and a provisioner do. */

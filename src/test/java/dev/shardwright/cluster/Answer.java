@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
@@ -10,6 +9,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
 import dev.shardwright.elasticsearch.AllocationExplanation;
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView.Member;
@@ -280,8 +280,9 @@ public final class Answer {
 
     public ElasticsearchFacts facts() {
         Instant now = Fixtures.NOW;
+        int initializing = (int) shards.stream().filter(c -> c.state() == ShardCopy.State.INITIALIZING).count();
         ClusterHealth counters =
-                new ClusterHealth("es", health, false, nodes.size(), nodes.size(), shards.size(), 0, 0, 0, 0, 0);
+                new ClusterHealth("es", health, false, nodes.size(), nodes.size(), shards.size(), 0, initializing, 0, 0, 0);
         return Fixtures.facts(new Known(
                 now.minus(age),
                 "es",

@@ -53,7 +53,7 @@ class RequeuePolicyTest {
 
     /** No event reports that a pod has been unschedulable for too long. */
     @ParameterizedTest(name = "unscheduled for {0} s: requeue after {1}")
-    @CsvSource({"0,31", "10,21", "29,2", "30,1", "31,90", "119,2", "120,1", "121,", "100000,"})
+    @CsvSource({"0,121", "119,2", "120,1", "121,480", "599,2", "600,1", "601,", "100000,"})
     void unschedulablePodRequeuesAtItsDeadlines(int age, Integer pause) {
         String made = Fixtures.NOW.minusSeconds(age).toString();
         Scene scene = Scene.running("all 3 master,data")

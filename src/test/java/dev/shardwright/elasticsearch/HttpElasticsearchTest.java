@@ -4,6 +4,7 @@ import static dev.shardwright.elasticsearch.TestClients.NO_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.shardwright.cluster.Shards;
 import dev.shardwright.elasticsearch.ClusterView.Member;
 import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
@@ -98,6 +99,35 @@ class HttpElasticsearchTest {
             long start = System.nanoTime();
             assertThat(failure(api.view()).problem()).isEqualTo(FailureKind.TIMED_OUT);
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(BUDGET.dividedBy(2));
+        }
+    }
+
+    @Test
+    void viewHasTheBlocksOfWrites() throws Exception {
+        String blocks = """
+                {"blocks": {"global": {"1": {"retryable": true}, "6": {"retryable": false}},
+                  "indices": {".ds-logs": {"12": {"retryable": false}}, "closed": {"4": {"retryable": false}}}},""";
+        try (TestServer server = TestServer.plain().answers(200, blocks + Answers.VIEW.strip().substring(1))) {
+            assertThat(open(NO_DEADLINE, server.endpoint("es")).view().asOptional().map(ClusterView::writeBlocks))
+                    .contains(new WriteBlocks(List.of(".ds-logs"), List.of("cluster.blocks.read_only")));
+        }
+    }
+
+    @Test
+    void explainsTheAllocationOfACopy() throws Exception {
+        String answer = """
+                {"index": "logs", "shard": 0, "can_allocate": "no", "allocate_explanation": "It is not allowed.",
+                 "node_allocation_decisions": [
+                  {"deciders": [{"decider": "same_shard", "decision": "NO", "explanation": "has a copy"}]},
+                  {"deciders": [{"decider": "enable", "decision": "NO", "explanation": "not allowed:\\nenable=none"},
+                                {"decider": "throttling", "decision": "THROTTLE", "explanation": "later"}]}]}""";
+        ShardCopy replica = Shards.of("logs/0: a -").getLast();
+        try (TestServer server = TestServer.plain().answers(200, answer)) {
+            HttpElasticsearch api = open(NO_DEADLINE, server.endpoint("es"));
+            assertThat(api.explain(replica).asOptional().map(AllocationExplanation::text))
+                    .contains("Elasticsearch does not allocate logs[0] (no): enable: not allowed: enable=none");
+            server.answers(200, "{\"index\": \"logs\", \"shard\": 0}");
+            assertThat(failure(api.explain(replica)).problem()).isEqualTo(FailureKind.MALFORMED);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.PendingDeletions;
+import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.KubernetesAction;
 import dev.shardwright.kubernetes.ApiErrors;
 import dev.shardwright.kubernetes.ApplyFailure;
@@ -68,6 +69,11 @@ public final class KubernetesActions {
     /** Deletes one of the operator's own objects, if it exists in the version that the cache has. */
     <T extends HasMetadata> List<ApplyFailure> delete(ElasticCluster cluster, Class<T> kind, String name) {
         return caches.own(kind, cluster, name).map(this::delete).orElse(List.of());
+    }
+
+    /** The operator's own objects of a kind, from the cache. */
+    <T extends HasMetadata> List<T> own(ElasticCluster cluster, Class<T> kind) {
+        return caches.list(kind, cluster).stream().filter(o -> Ownership.by(cluster, o)).toList();
     }
 
     /** The versions of those of the desired Secrets that exist, by name. */
@@ -168,8 +174,14 @@ public final class KubernetesActions {
             caches.remember(PersistentVolumeClaim.class, api.apply(desired), Optional.of(before));
             return List.of();
         } catch (KubernetesClientException e) {
-            return List.of(ApiErrors.failure(
-                    "PersistentVolumeClaim " + before.getMetadata().getName(), e));
+            ApplyFailure failure = ApiErrors.failure(Names.withKind(before), e);
+            boolean resizes = !VolumeClaims.requested(desired).equals(VolumeClaims.requested(before));
+            String advice = ". To take the change back, set storage.size to "
+                    + VolumeClaims.capacity(before).orElse("its earlier value");
+            return List.of(
+                    resizes && failure.kind() == ApplyFailure.Kind.Rejected
+                            ? new ApplyFailure(failure.kind(), failure.object(), failure.message() + advice)
+                            : failure);
         }
     }
 }

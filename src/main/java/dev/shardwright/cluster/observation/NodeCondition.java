@@ -11,10 +11,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +35,11 @@ public record NodeCondition(State state, String message) {
             "CrashLoopBackOff",
             "RunContainerError",
             "StartError");
+
+    /** A registry that is busy or cannot be reached causes these, too. */
+    private static final Set<String> PULL_FAILED = Set.of("ImagePullBackOff", "ErrImagePull");
+
+    private static final Pattern NO_SUCH_IMAGE = Pattern.compile("not found|manifest unknown");
 
     /** Zero, and the codes after SIGKILL and SIGTERM: another process has ended it. */
     private static final Set<Integer> WITHOUT_ERROR = Set.of(0, 137, 143);
@@ -93,6 +98,60 @@ public record NodeCondition(State state, String message) {
     /** Whether a container of the pod fails, so that a user must do something, also if Elasticsearch runs. */
     public static boolean hasFailingContainer(Pod pod) {
         return failure(pod).isPresent();
+    }
+
+    /** Whether the only failure of a pod is the pull of an image that may exist. The next attempt can succeed. */
+    static boolean onlyFailsToPull(Pod pod) {
+        List<ContainerState> failed = Stream.concat(statuses(pod, true).stream(), statuses(pod, false).stream())
+                .filter(status -> failure(pod, status).isPresent())
+                .map(ContainerStatus::getState)
+                .toList();
+        return !failed.isEmpty()
+                && failed.stream()
+                        .map(ContainerState::getWaiting)
+                        .allMatch(waiting -> waiting != null
+                                && PULL_FAILED.contains(waiting.getReason())
+                                && !NO_SUCH_IMAGE.matcher(or(waiting.getMessage(), "")).find());
+    }
+
+    /** Whether a container has started. The volumes and the network of the pod were ready then. */
+    static boolean hasStartedAContainer(Pod pod) {
+        return Stream.concat(statuses(pod, true).stream(), statuses(pod, false).stream())
+                .map(ContainerStatus::getState)
+                .anyMatch(state -> state != null && (state.getRunning() != null || state.getTerminated() != null));
+    }
+
+    /** Whether Elasticsearch has been ready in this pod at some time. It has then been a member of the cluster. */
+    public static boolean hasBeenReady(Pod pod) {
+        Optional<Instant> prepared = initContainers(pod, Set.of(Names.PREPARE_CONTAINER))
+                .flatMap(status -> Stream.ofNullable(status.getState()))
+                .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+                .flatMap(ended -> Timestamps.parse(ended.getFinishedAt()).stream())
+                .findFirst()
+                .or(() -> elasticsearch(pod)
+                        .map(ContainerState::getRunning)
+                        .flatMap(running -> Timestamps.parse(running.getStartedAt())));
+        return isTrue("Ready", pod)
+                || changed("Ready", pod)
+                        .filter(at -> prepared.filter(end -> at.isAfter(end.plus(QUICKEST_START))).isPresent())
+                        .isPresent();
+    }
+
+    /** When the status of a condition of the pod last changed. */
+    public static Optional<Instant> changed(String condition, Pod pod) {
+        return conditions(pod).stream()
+                .filter(c -> condition.equals(c.getType()))
+                .flatMap(c -> Timestamps.parse(c.getLastTransitionTime()).stream())
+                .findFirst();
+    }
+
+    /** Kubernetes marks the pods of a host that does not report as not ready, and leaves the rest of their status. */
+    static boolean isOnSilentHost(Pod pod) {
+        return isTrue("ContainersReady", pod)
+                && conditions(pod).stream()
+                        .anyMatch(c -> "Ready".equals(c.getType())
+                                && "False".equals(c.getStatus())
+                                && !"ReadinessGatesNotReady".equals(c.getReason()));
     }
 
     public static boolean everRan(Pod pod) {
@@ -160,32 +219,34 @@ public record NodeCondition(State state, String message) {
     }
 
     private static Optional<String> failure(Pod pod) {
-        List<ContainerStatus> all = new ArrayList<>(statuses(pod, true));
-        all.addAll(statuses(pod, false));
-        for (ContainerStatus status : all) {
-            ContainerState state = status.getState();
-            if (state != null
-                    && state.getWaiting() != null
-                    && STUCK.contains(or(state.getWaiting().getReason(), ""))) {
-                return Optional.of(cut("container " + status.getName() + ": "
-                        + state.getWaiting().getReason() + ": " + cause(pod, status)));
-            }
-            Optional<String> failedStart = state == null ? Optional.empty() : failedStart(pod, status);
-            if (failedStart.isPresent()) {
-                return Optional.of(
-                        cut("container " + status.getName() + ": " + failedStart.get() + ": " + cause(pod, status)));
-            }
-            boolean failed = state != null
-                    && state.getTerminated() != null
-                    && state.getTerminated().getExitCode() != null
-                    && state.getTerminated().getExitCode() != 0;
-            if (failed) {
-                return Optional.of(cut("container " + status.getName() + " ended with exit code "
-                        + state.getTerminated().getExitCode() + ": "
-                        + ExitCause.of(pod, status.getName(), state.getTerminated())
-                                .map(NodeCondition::tail)
-                                .orElseGet(() -> or(state.getTerminated().getReason(), "no message"))));
-            }
+        return Stream.concat(statuses(pod, true).stream(), statuses(pod, false).stream())
+                .flatMap(status -> failure(pod, status).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> failure(Pod pod, ContainerStatus status) {
+        ContainerState state = status.getState();
+        if (state != null
+                && state.getWaiting() != null
+                && STUCK.contains(or(state.getWaiting().getReason(), ""))) {
+            return Optional.of(cut("container " + status.getName() + ": "
+                    + state.getWaiting().getReason() + ": " + cause(pod, status)));
+        }
+        Optional<String> failedStart = state == null ? Optional.empty() : failedStart(pod, status);
+        if (failedStart.isPresent()) {
+            return Optional.of(
+                    cut("container " + status.getName() + ": " + failedStart.get() + ": " + cause(pod, status)));
+        }
+        boolean failed = state != null
+                && state.getTerminated() != null
+                && state.getTerminated().getExitCode() != null
+                && state.getTerminated().getExitCode() != 0;
+        if (failed) {
+            return Optional.of(cut("container " + status.getName() + " ended with exit code "
+                    + state.getTerminated().getExitCode() + ": "
+                    + ExitCause.of(pod, status.getName(), state.getTerminated())
+                            .map(NodeCondition::tail)
+                            .orElseGet(() -> or(state.getTerminated().getReason(), "no message"))));
         }
         return Optional.empty();
     }

@@ -2,8 +2,10 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads data of volume claims. */
 public final class VolumeClaims {
@@ -29,6 +31,14 @@ public final class VolumeClaims {
         return labels.containsKey(Labels.INSTANCE)
                 && labels.get(Labels.INSTANCE).equals(labels.get(Labels.CLUSTER))
                 && (annotations == null || !annotations.containsKey(Labels.INSTANCE_REMOVED));
+    }
+
+    /** The size that the volume has; empty if the claim has no volume yet. */
+    public static Optional<String> capacity(PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getStatus())
+                .map(PersistentVolumeClaimStatus::getCapacity)
+                .map(capacity -> capacity.get("storage"))
+                .map(Quantity::toString);
     }
 
     /** The requested size. The volume may still be smaller. */

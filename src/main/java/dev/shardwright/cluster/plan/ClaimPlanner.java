@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ResizeError;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -34,15 +35,22 @@ final class ClaimPlanner {
      * @param grow whether volumes may be enlarged
      */
     List<KubernetesAction> actions(Map<String, Optional<String>> marks, boolean grow) {
-        Set<String> labelled = toLabel();
+        List<PersistentVolumeClaim> joined = ofMembers();
+        Set<String> labelled = toLabel(joined);
+        Set<String> members = joined.stream().map(ClaimPlanner::node).collect(Collectors.toSet());
         List<KubernetesAction> actions = new ArrayList<>();
         for (PersistentVolumeClaim claim : context.seen().claims()) {
-            String node = Names.nodeOf(claim.getMetadata().getName());
+            String node = node(claim);
             Quantity size = size(claim, grow);
             boolean labels = labelled.contains(node);
-            boolean grows = !size.equals(VolumeClaims.requested(claim));
-            if (labels || grows || marks.containsKey(node)) {
-                actions.add(new KubernetesAction.UpdateClaim(claim, desired(claim, node, labels, marks, size)));
+            boolean empty = isMasters(claim) && !members.contains(node) && EmptyVolumes.needsMark(claim, context.seen());
+            // Two requests, because the API server may refuse the size.
+            if (labels || marks.containsKey(node) || empty != EmptyVolumes.isMarked(claim)) {
+                actions.add(new KubernetesAction.UpdateClaim(
+                        claim, desired(claim, labels, marks, empty, VolumeClaims.requested(claim))));
+            }
+            if (!size.equals(VolumeClaims.requested(claim))) {
+                actions.add(new KubernetesAction.UpdateClaim(claim, desired(claim, labels, marks, empty, size)));
             }
         }
         // Claims of master nodes first, so that there is never only data with a label.
@@ -58,10 +66,11 @@ final class ClaimPlanner {
     /** Contains all fields of the operator, because a server-side apply removes those that it does not contain. */
     private PersistentVolumeClaim desired(
             PersistentVolumeClaim claim,
-            String node,
             boolean label,
             Map<String, Optional<String>> marks,
+            boolean empty,
             Quantity size) {
+        String node = node(claim);
         Map<String, String> labels = new HashMap<>();
         Optional<String> uuid = label
                 ? context.bootstrap().uuid().map(Labels::uuidAsLabel)
@@ -70,6 +79,13 @@ final class ClaimPlanner {
         Map<String, String> annotations = new HashMap<>();
         Optional<String> mark = marks.containsKey(node) ? marks.get(node) : VotePlanner.mark(claim);
         mark.ifPresent(m -> annotations.put(Labels.VOTE_WITHDRAWN, m));
+        if (empty) {
+            annotations.put(EmptyVolumes.FOUND_EMPTY, "true");
+        }
+        Optional<String> requested = size.equals(VolumeClaims.requested(claim))
+                ? Labels.annotation(claim, VolumeSizes.REQUESTED)
+                : pool(claim).filter(VolumeSizes::isSetByUser).map(p -> p.storage().size());
+        requested.ifPresent(text -> annotations.put(VolumeSizes.REQUESTED, text));
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(claim.getMetadata().getNamespace())
@@ -88,7 +104,17 @@ final class ClaimPlanner {
     }
 
     /** A claim is labelled only when Elasticsearch lists its node as a member of the cluster with this UUID. */
-    private Set<String> toLabel() {
+    private Set<String> toLabel(List<PersistentVolumeClaim> ofMembers) {
+        boolean mastersSafe =
+                context.seen().claims().stream().anyMatch(c -> isMasters(c) && VolumeClaims.isLabelled(c));
+        return ofMembers.stream()
+                .filter(c -> !VolumeClaims.isLabelled(c) && (mastersSafe || isMasters(c)))
+                .map(ClaimPlanner::node)
+                .collect(Collectors.toSet());
+    }
+
+    /** The claims without the label, or with the mark that they are empty, whose nodes are in the cluster. */
+    private List<PersistentVolumeClaim> ofMembers() {
         Optional<ElasticsearchFacts.Known> known =
                 context.seen().elasticsearch().fresh(context.now(), BootstrapView.FRESH);
         Optional<String> uuid = context.bootstrap().uuid();
@@ -98,18 +124,13 @@ final class ClaimPlanner {
                         .flatMap(ElasticsearchFacts.Known::clusterUuid)
                         .equals(uuid);
         if (!proven) {
-            return Set.of();
+            return List.of();
         }
-        List<PersistentVolumeClaim> unlabelled = known.get().nodes().stream()
+        return known.get().nodes().stream()
                 .flatMap(n -> context.seen().claim(n.name()).stream()
-                        .filter(c -> !VolumeClaims.isLabelled(c) && isUsedBy(n, c, known.get())))
+                        .filter(c -> (!VolumeClaims.isLabelled(c) || EmptyVolumes.isMarked(c))
+                                && isUsedBy(n, c, known.get())))
                 .toList();
-        boolean mastersSafe =
-                context.seen().claims().stream().anyMatch(c -> isMasters(c) && VolumeClaims.isLabelled(c));
-        return unlabelled.stream()
-                .filter(c -> mastersSafe || isMasters(c))
-                .map(c -> Names.nodeOf(c.getMetadata().getName()))
-                .collect(Collectors.toSet());
     }
 
     /** Elasticsearch lists a failed node for some time, and the next node with its name may have an empty volume. */
@@ -128,12 +149,26 @@ final class ClaimPlanner {
         Quantity now = VolumeClaims.requested(claim);
         boolean bound =
                 claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
-        Optional<NodePool> pool = context.cluster().getSpec().pool(Labels.pool(claim));
-        return pool.filter(p -> grow && bound)
+        return pool(claim).filter(p -> grow && bound)
                 .map(p -> p.storage().size())
-                .filter(size -> Quantities.isMore(size, now.toString()))
+                .filter(size -> Quantities.isMore(size, now.toString()) || takesBack(claim, size))
                 .map(Quantity::new)
                 .orElse(now);
+    }
+
+    /** The request of a resize that has failed can be lowered, but Kubernetes accepts only a size above the capacity. */
+    private boolean takesBack(PersistentVolumeClaim claim, String size) {
+        return Quantities.isMore(VolumeClaims.requested(claim).toString(), size)
+                && VolumeClaims.capacity(claim).filter(has -> Quantities.isMore(size, has)).isPresent()
+                && ResizeError.of(claim, context.seen()).isPresent();
+    }
+
+    private Optional<NodePool> pool(PersistentVolumeClaim claim) {
+        return context.cluster().getSpec().pool(Labels.pool(claim));
+    }
+
+    private static String node(PersistentVolumeClaim claim) {
+        return Names.nodeOf(claim.getMetadata().getName());
     }
 
     private boolean isMasters(PersistentVolumeClaim claim) {

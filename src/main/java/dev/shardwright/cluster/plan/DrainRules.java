@@ -34,7 +34,7 @@ final class DrainRules {
     static Optional<String> obstacle(NodeView node, PlanContext s, PlannedChanges chosen) {
         ClusterSettings settings = s.details().settings();
         String enabled = settings.value("enable").orElse("unknown");
-        if (!enabled.equals("all")) {
+        if (!enabled.equalsIgnoreCase("all")) {
             return Optional.of(
                     "shards cannot move while cluster.routing.allocation.enable is " + enabled + ": set it to all");
         }
@@ -62,7 +62,7 @@ final class DrainRules {
                         + " are not known. If the other nodes can take it, set update.ignoreRules: [NoRoomForShards]");
             }
             String enabled = index.allocation().getOrDefault("enable", "all");
-            if (!enabled.equals("all")) {
+            if (!enabled.equalsIgnoreCase("all")) {
                 return Optional.of("shards of index " + copy.index()
                         + " cannot move: its setting index.routing.allocation.enable is " + enabled
                         + ", but must be all");

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Whether the health of the cluster allows a restart: green, or yellow only because of replicas that no node can hold.
  * Such replicas do not become assigned by waiting: their primary runs a newer version than every available node (during
  * an upgrade), or there are more copies than nodes in the tier. Red only because of a tier that the
- * restarts add is allowed too.
+ * restarts add is allowed too. The cluster must also be able to become healthy again: see {@link ReplicaReturnRule}.
  */
 final class HealthRule {
     private HealthRule() {}
@@ -29,6 +29,10 @@ final class HealthRule {
             return Optional.of("the cluster is red: no started primary shard of " + RemovalRules.describe(lost)
                     + cause(lost, s) + ". To restart nodes anyway, set update.ignoreRules:"
                     + " [ClusterNotHealthy]; these shards may then be unavailable for longer");
+        }
+        Optional<String> keptOut = ReplicaReturnRule.obstacle(node, s.nodes(), s.shards(), s.details());
+        if (keptOut.isPresent()) {
+            return keptOut;
         }
         List<ShardCopy> recovering =
                 shards.stream().filter(c -> c.state() == State.INITIALIZING).toList();

@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
@@ -8,6 +10,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PrepareReport;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -52,7 +55,11 @@ public record MasterMajority(boolean certain, String message) {
                 .filter(name ->
                         seen.pod(name).filter(pod -> runsSince(pod, limit)).isEmpty())
                 .toList();
-        boolean certain = late.isEmpty() && noMaster.get().since().isBefore(limit);
+        // A restart of the operator loses the time of the first failure, but not what the condition already says.
+        boolean reported = Conditions.find(cluster, ConditionType.Stalled.name())
+                .filter(ConditionReason.CannotElectMaster::isOf)
+                .isPresent();
+        boolean certain = late.isEmpty() && (reported || noMaster.get().since().isBefore(limit));
         return Optional.of(new MasterMajority(certain, certain ? volumes.message() : waitsFor(late)));
     }
 
@@ -95,24 +102,20 @@ public record MasterMajority(boolean certain, String message) {
      *
      * @param used claims with the cluster state that nodes use
      * @param unused claims with the cluster state that no node uses
-     * @param empty claims that nodes use, and that were new when Elasticsearch started
+     * @param empty claims that nodes use, and that were new or empty when Elasticsearch started
      */
     private record Volumes(List<String> used, List<String> unused, List<String> empty) {
 
         static Volumes of(Set<String> masters, Observation seen) {
             List<String> kept = seen.claims().stream()
+                    .filter(c -> !EmptyVolumes.isEmpty(c, seen))
                     .filter(c -> VolumeClaims.isLabelled(c)
                             && c.getMetadata().getLabels().containsKey(Labels.MASTER_ELIGIBLE))
                     .map(c -> c.getMetadata().getName())
                     .toList();
             List<String> empty = masters.stream()
                     .filter(name -> seen.claim(name)
-                            .filter(c -> !VolumeClaims.isLabelled(c))
-                            .isPresent())
-                    // A node that used the offer is one of the first master nodes; the label will be written soon.
-                    .filter(name -> seen.pod(name)
-                            .flatMap(PrepareReport::of)
-                            .filter(r -> r.offer() != PrepareReport.Offer.TAKEN)
+                            .filter(c -> VolumeClaims.isLabelled(c) ? EmptyVolumes.isEmpty(c, seen) : isNew(name, seen))
                             .isPresent())
                     .map(Names::claim)
                     .toList();
@@ -122,6 +125,14 @@ public record MasterMajority(boolean certain, String message) {
                             .filter(c -> !masters.contains(Names.nodeOf(c)))
                             .toList(),
                     empty);
+        }
+
+        /** A node that used the offer is one of the first master nodes; the label will be written soon. */
+        private static boolean isNew(String node, Observation seen) {
+            return seen.pod(node)
+                    .flatMap(PrepareReport::of)
+                    .filter(r -> r.offer() != PrepareReport.Offer.TAKEN)
+                    .isPresent();
         }
 
         boolean mayElect() {
@@ -138,7 +149,7 @@ public record MasterMajority(boolean certain, String message) {
                         .append(". To use them, give the pools in spec.nodePools their earlier names and replicas");
             }
             if (!empty.isEmpty()) {
-                text.append(". New, without the cluster state: ")
+                text.append(". New or empty, without the cluster state: ")
                         .append(list(empty))
                         .append(". If you have copies of the lost volumes, delete this resource (its claims are kept),"
                                 + " replace the new volumes by the copies, and apply the resource again");

@@ -6,6 +6,7 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.PodWait;
 import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.kubernetes.Names;
 import java.util.Locale;
@@ -33,7 +34,9 @@ final class NodeMessages {
         }
         return reloadsSecureSettings(node, s)
                 ? "reloads the changed secure settings"
-                : node.condition().message();
+                : join(
+                        node.condition().message(),
+                        node.pod().map(pod -> PodWait.describe(pod, s.seen(), s.now())).orElse(""));
     }
 
     private static String unready(Shutdowns.Entry shutdown) {

@@ -8,10 +8,12 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.elasticsearch.ClusterHealth;
+import dev.shardwright.elasticsearch.WriteBlocks;
 import dev.shardwright.kubernetes.ShortList;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -85,6 +87,21 @@ final class ConditionMessages {
                         : "red: Elasticsearch is recovering the cluster state after an election; no shard is known"
                                 + " to be missing";
         };
+    }
+
+    /** Why Elasticsearch refuses writes, and what to do; empty if it does not. */
+    static Optional<String> blockedWrites(Known known) {
+        WriteBlocks blocks = known.writeBlocks();
+        if (!blocks.settings().isEmpty()) {
+            return Optional.of("Elasticsearch refuses writes, because " + String.join(" and ", blocks.settings())
+                    + " is true. Set it to null with PUT _cluster/settings");
+        }
+        return blocks.floodStage().isEmpty()
+                ? Optional.empty()
+                : Optional.of("Elasticsearch refuses writes to " + ShortList.of(blocks.floodStage(), MOST_NODES)
+                        + ": a disk has exceeded the flood-stage watermark (index.blocks.read_only_allow_delete). Raise"
+                        + " storage.size, add nodes, or delete indices. The block ends when the disk is below the high"
+                        + " watermark");
     }
 
     private static String of(NodePlan node) {

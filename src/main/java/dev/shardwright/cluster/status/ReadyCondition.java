@@ -55,7 +55,10 @@ final class ReadyCondition {
         return condition(
                 report,
                 ConditionReason.AllNodesReady,
-                "all " + report.wanted() + " nodes are in the cluster; " + ConditionMessages.of(facts.get()));
+                "all " + report.wanted() + " nodes are in the cluster; " + ConditionMessages.of(facts.get())
+                        + ConditionMessages.blockedWrites(facts.get())
+                                .map(why -> "; Elasticsearch refuses writes: see the condition Stalled")
+                                .orElse(""));
     }
 
     private static String absent(ReconcileResult report) {

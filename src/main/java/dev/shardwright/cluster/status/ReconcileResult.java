@@ -12,15 +12,22 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.BootstrapView;
+import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,6 +40,7 @@ import java.util.stream.Stream;
  *     of a change is left in it
  * @param capacity whether the disks are large enough; empty if it is not known
  * @param unreadySince by node: since when Elasticsearch lists it while its pod is not ready
+ * @param lastProgress when the cluster last came closer to its spec; empty if it waits for nothing
  */
 public record ReconcileResult(
         ElasticCluster cluster,
@@ -44,7 +52,31 @@ public record ReconcileResult(
         PollMode pollMode,
         Optional<CapacityRisk> capacity,
         Map<String, Instant> unreadySince,
+        Optional<Instant> lastProgress,
         Instant now) {
+
+    /** Later ends of certificates are left to a later reconcile: a requeue replaces the hourly one. */
+    private static final Duration NEAR = Duration.ofMinutes(90);
+
+    /** A result whose progress is not known yet. */
+    public ReconcileResult(
+            ElasticCluster cluster,
+            Observation seen,
+            Plan plan,
+            List<AutoscalingStatus> sizes,
+            Credentials credentials,
+            List<ApplyFailure> failures,
+            PollMode pollMode,
+            Optional<CapacityRisk> capacity,
+            Map<String, Instant> unreadySince,
+            Instant now) {
+        this(cluster, seen, plan, sizes, credentials, failures, pollMode, capacity, unreadySince, Optional.empty(), now);
+    }
+
+    ReconcileResult withProgress(Instant last) {
+        return new ReconcileResult(
+                cluster, seen, plan, sizes, credentials, failures, pollMode, capacity, unreadySince, Optional.of(last), now);
+    }
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started
      * and Elasticsearch was not asked yet.
@@ -52,6 +84,7 @@ public record ReconcileResult(
     public boolean isTooEarly() {
         return seen.elasticsearch().equals(ElasticsearchFacts.NONE)
                 && cluster.getStatus() != null
+                && cluster.getStatus().wasWritten()
                 && !seen.statefulSets().isEmpty()
                 && plan.bootstrap().state() == BootstrapStatus.State.Complete
                 && plan.problems().stream().allMatch(p -> p.reason() == ConditionReason.CheckingUpgrade)
@@ -68,7 +101,32 @@ public record ReconcileResult(
 
     /** The times at which there is more to do or to report although nothing changes; also past ones. */
     public Stream<Instant> deadlines() {
-        return Stream.concat(plan.deadlines(seen), StalledCondition.deadlines(this));
+        Stream<Instant> certificates = credentials.certificates().stream()
+                .flatMap(certificate -> Timestamps.parse(certificate.notAfter()).stream())
+                .filter(end -> end.isBefore(now.plus(NEAR)));
+        return Stream.of(plan.deadlines(seen), StalledCondition.deadlines(this), certificates)
+                .flatMap(moments -> moments);
+    }
+
+    /** The condition Stalled in the status, if it is about the current spec. */
+    Optional<Condition> reportedStall() {
+        return Conditions.find(cluster, ConditionType.Stalled.name())
+                .filter(c -> c.getStatus().equals("True"))
+                .filter(c -> Objects.equals(c.getObservedGeneration(), cluster.getMetadata().getGeneration()));
+    }
+
+    /** The volumes that are smaller than the spec requires. */
+    List<VolumeSizes.Growth> growing() {
+        return VolumeSizes.growing(cluster, seen, plan.nodes());
+    }
+
+    /** Why the master nodes may be unable to elect a master. */
+    Optional<MasterMajority> doubt() {
+        return MasterMajority.doubt(cluster, seen, plan.bootstrap(), now);
+    }
+
+    boolean isRed() {
+        return facts().filter(known -> known.health().status() == ClusterHealth.Status.RED).isPresent();
     }
 
     /** Whether a condition was True before this reconcile. */

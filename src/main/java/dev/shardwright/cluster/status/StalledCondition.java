@@ -2,18 +2,22 @@ package dev.shardwright.cluster.status;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.shardwright.cluster.plan.VolumeReplacement;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.ReplicaReturnRule;
+import dev.shardwright.cluster.plan.VolumeReplacement;
+import dev.shardwright.cluster.plan.VolumeSizes;
 import dev.shardwright.cluster.resources.ReadinessProbe;
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
@@ -29,9 +33,6 @@ import java.util.stream.Stream;
 
 /** Stalled: there is a problem that waiting does not solve, and a user must do something. */
 final class StalledCondition {
-    /** Before that, the scheduler or an autoscaler of Kubernetes nodes may still find a place. */
-    private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
-
     /** If kept volumes do not lead to an elected master within this time, waiting does not help. */
     private static final Duration INSPECTION = Duration.ofMinutes(5);
 
@@ -47,45 +48,46 @@ final class StalledCondition {
     private StalledCondition() {}
 
     static Condition of(ReconcileResult report) {
+        Problem first = cause(report)
+                .or(() -> NoProgress.of(report))
+                .or(() -> report.doubt().map(d -> new Problem(ConditionReason.ElectionPending, d.message())))
+                .or(() -> KubernetesWaits.pending(report))
+                .or(() -> advice(report))
+                .orElseGet(() -> new Problem(ConditionReason.NoActionNeeded, "no action needed"));
+        return ClusterConditions.of(report, ConditionType.Stalled, first.reason(), first.message());
+    }
+
+    /** The first problem that is known without the time of the last progress. */
+    static Optional<Problem> cause(ReconcileResult report) {
         List<Problem> problems = report.plan().problems();
         if (!problems.isEmpty()) {
-            return condition(
-                    report,
-                    problems.getFirst().reason(),
+            return problem(problems.getFirst().reason(),
                     problems.stream().map(Problem::message).collect(joining("; ")) + ". Until this is resolved, the"
                             + " operator does not change the nodes");
         }
         if (report.plan().bootstrap().reason() == ConditionReason.InspectingVolumes
                 && createdBefore(report.cluster(), report.now().minus(INSPECTION))) {
-            return condition(
-                    report,
-                    ConditionReason.KeptVolumesWithoutMaster,
+            return problem(ConditionReason.KeptVolumesWithoutMaster,
                     report.plan().bootstrap().message()
                             + ". If the earlier resource never became ready, its volumes hold no data: delete this"
                             + " resource and its volume claims, and apply it again. Otherwise restore all"
                             + " volumes of its master nodes");
         }
-        Optional<MasterMajority> doubt = MasterMajority.doubt(
-                report.cluster(), report.seen(), report.plan().bootstrap(), report.now());
+        Optional<MasterMajority> doubt = report.doubt();
         if (doubt.filter(MasterMajority::certain).isPresent()) {
-            return condition(
-                    report, ConditionReason.CannotElectMaster, doubt.get().message());
+            return problem(ConditionReason.CannotElectMaster, doubt.get().message());
         }
         List<ApplyFailure> refused =
                 report.failures().stream().filter(f -> f.reason().isPresent()).toList();
         if (!refused.isEmpty()) {
-            return condition(
-                    report,
-                    refused.getFirst().reason().orElseThrow(),
+            return problem(refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
         Optional<NodePlan> registered = report.missing().stream()
                 .filter(n -> n.view().isKeptUnreadyByOthers())
                 .findFirst();
         if (registered.isPresent()) {
-            return condition(
-                    report,
-                    ConditionReason.ShutdownRegistered,
+            return problem(ConditionReason.ShutdownRegistered,
                     registered.get().node() + ": " + registered.get().message());
         }
         Optional<NodePlan> deadlocked = report.plan().nodes().stream()
@@ -95,40 +97,62 @@ final class StalledCondition {
         if (deadlocked.isPresent()) {
             NodePlan node = deadlocked.get();
             ConditionReason reason = FOR_PEOPLE_TO_DECIDE.get(node.blockedBy().orElseThrow());
-            return condition(report, reason, node.node() + ": " + node.message());
+            return problem(reason, node.node() + ": " + node.message());
         }
         Optional<VolumeReplacement> volume = report.plan().nodes().stream()
                 .flatMap(n -> n.replacement().stream())
                 .filter(r -> r.refusal().isPresent())
                 .findFirst();
         if (volume.isPresent()) {
-            return condition(report, volume.get().refusal().orElseThrow(), volume.get().node().name() + ": " + volume.get().message());
+            return problem(volume.get().refusal().orElseThrow(), volume.get().node().name() + ": " + volume.get().message());
         }
         List<NodePlan> failing = report.missing().stream()
                 .filter(n -> n.state() == NodeCondition.State.Failing || runsBesideFailingContainer(report, n))
+                .filter(n -> !KubernetesWaits.mayStillStart(report, n))
                 .toList();
         if (!failing.isEmpty()) {
-            return condition(report, ConditionReason.NodesFailing, ConditionMessages.of(failing));
+            return problem(ConditionReason.NodesFailing, ConditionMessages.of(failing));
         }
-        List<NodePlan> unschedulable = report.missing().stream()
-                .filter(n -> isUnschedulable(report, n))
-                .toList();
-        if (!unschedulable.isEmpty()) {
-            return condition(report, ConditionReason.NodesUnschedulable, ConditionMessages.of(unschedulable));
+        Optional<Problem> overdue = KubernetesWaits.overdue(report);
+        if (overdue.isPresent()) {
+            return overdue;
         }
         List<NodePlan> unready =
                 report.missing().stream().filter(n -> staysUnready(report, n)).toList();
         if (!unready.isEmpty()) {
-            return condition(report, ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report));
+            return problem(ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report));
         }
         if (isRedWithoutHotTier(report)) {
-            return condition(
-                    report,
-                    ConditionReason.HotTierMissing,
+            return problem(ConditionReason.HotTierMissing,
                     "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools");
         }
-        return doubt.map(d -> condition(report, ConditionReason.ElectionPending, d.message()))
-                .orElseGet(() -> condition(report, ConditionReason.NoActionNeeded, "no action needed"));
+        return report.facts()
+                .flatMap(ConditionMessages::blockedWrites)
+                .map(message -> new Problem(ConditionReason.WritesBlocked, message))
+                .or(() -> report.facts()
+                        .flatMap(Known::details)
+                        .flatMap(details -> ReplicaReturnRule.refusal(report.plan().nodes(), details)))
+                .or(() -> VolumeSizes.shrunk(report.cluster(), report.seen(), report.plan().nodes()));
+    }
+
+    /** What does not block the operator, but needs a user sooner or later. */
+    private static Optional<Problem> advice(ReconcileResult report) {
+        return Stream.of(
+                        report.credentials().warnings().stream()
+                                .findFirst()
+                                .map(warning -> "see the condition CredentialsValid: " + warning.reason()),
+                        CapacityCondition.of(report).map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()),
+                        report.facts()
+                                .flatMap(Known::explanation)
+                                .filter(AllocationExplanation::hasObstacle)
+                                .filter(explanation -> !explanation.isThrottled())
+                                .map(AllocationExplanation::text),
+                        Optional.of("primary shards are missing: see the condition Ready")
+                                .filter(text -> ConditionReason.HealthRed.isOf(ReadyCondition.of(report))
+                                        && !Progress.isUnderWay(report)))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(message -> new Problem(ConditionReason.ActionRecommended, message));
     }
 
     /** The times at which the current state becomes a problem for a user if it does not change; also past ones. */
@@ -136,16 +160,13 @@ final class StalledCondition {
         Stream<Instant> inspection = report.plan().bootstrap().reason() == ConditionReason.InspectingVolumes
                 ? created(report.cluster()).map(at -> at.plus(INSPECTION)).stream()
                 : Stream.empty();
-        Stream<Instant> unscheduled = report.missing().stream()
-                .filter(n -> n.state() == NodeCondition.State.Scheduling)
-                .flatMap(n -> report.seen().pod(n.node()).stream())
-                .flatMap(pod -> created(pod).map(at -> at.plus(GRACE_PERIOD)).stream());
         Stream<Instant> unready = report.unreadySince().values().stream().map(since -> since.plus(READINESS));
-        return Stream.of(inspection, unscheduled, unready).flatMap(moments -> moments);
+        return Stream.of(inspection, unready, KubernetesWaits.deadlines(report), NoProgress.deadline(report).stream())
+                .flatMap(moments -> moments);
     }
 
-    private static Condition condition(ReconcileResult report, ConditionReason reason, String message) {
-        return ClusterConditions.of(report, ConditionType.Stalled, reason, message);
+    private static Optional<Problem> problem(ConditionReason reason, String message) {
+        return Optional.of(new Problem(reason, message));
     }
 
     private static boolean runsBesideFailingContainer(ReconcileResult report, NodePlan node) {
@@ -175,14 +196,6 @@ final class StalledCondition {
                 && report.facts()
                         .map(ElasticsearchFacts.Known::health)
                         .filter(health -> health.status() == ClusterHealth.Status.RED && health.unassignedShards() > 0)
-                        .isPresent();
-    }
-
-    private static boolean isUnschedulable(ReconcileResult report, NodePlan node) {
-        return node.state() == NodeCondition.State.Scheduling
-                && report.seen()
-                        .pod(node.node())
-                        .filter(p -> createdBefore(p, report.now().minus(GRACE_PERIOD)))
                         .isPresent();
     }
 

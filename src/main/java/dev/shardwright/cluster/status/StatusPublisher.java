@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
@@ -71,7 +72,9 @@ public final class StatusPublisher {
                                 c.getType(),
                                 c.getStatus(),
                                 c.getReason(),
-                                ConditionType.Stalled.name().equals(c.getType()) ? c.getMessage() : null))
+                                ConditionType.Stalled.name().equals(c.getType()) && !ConditionReason.PodsPending.isOf(c)
+                                        ? c.getMessage()
+                                        : null))
                         .toList());
     }
 

@@ -12,14 +12,15 @@ import dev.shardwright.api.OverridableRule;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
-import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.BootstrapDecision;
+import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.plan.UpgradeRule;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.DeploymentHealth;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -116,7 +117,7 @@ public final class StatusReport {
                             + ignored.stream().map(Enum::name).collect(joining(", "))
                             + ". Remove them from the list when the change is done"));
         }
-        return List.copyOf(conditions);
+        return DeploymentHealth.stalledFirst(conditions);
     }
 
     /**
@@ -153,11 +154,16 @@ public final class StatusReport {
     private static Condition bootstrapped(ReconcileResult report) {
         BootstrapDecision decision = report.plan().bootstrap();
         boolean complete = decision.state() == BootstrapStatus.State.Complete;
+        Optional<MasterMajority> lost = report.doubt().filter(MasterMajority::certain);
+        if (lost.isPresent()) {
+            return ClusterConditions.of(
+                    report, ConditionType.Bootstrapped, "True", ConditionReason.Stopped, lost.get().message());
+        }
         return ClusterConditions.of(
                 report, ConditionType.Bootstrapped, complete ? "True" : "False", decision.reason(), decision.message());
     }
 
-    private static Condition reconciling(ReconcileResult report) {
+    static Condition reconciling(ReconcileResult report) {
         if (report.plan().paused()) {
             return reconciling(
                     report,
@@ -172,13 +178,20 @@ public final class StatusReport {
                 .filter(n -> !n.isDone())
                 .toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
+            Optional<String> volumes = growingVolumes(report);
+            if (volumes.isPresent()) {
+                return reconciling(report, ConditionReason.ChangesPending, volumes.get());
+            }
             return report.pollMode() == PollMode.STEADY || !report.wasTrue(ConditionType.Reconciling)
                     ? reconciling(report, ConditionReason.Done, "the cluster matches the spec")
                     : reconciling(
                             report,
                             ConditionReason.ChangesPending,
                             "the nodes match the spec; the operator now removes its temporary settings from"
-                                    + " Elasticsearch, such as allocation filters and voting exclusions");
+                                    + " Elasticsearch, such as allocation filters and voting exclusions"
+                                    + report.seen().elasticsearch().stepFailure()
+                                            .map(failure -> "; retrying: " + failure.message())
+                                            .orElse(""));
         }
         String steps = Stream.concat(
                         report.failures().stream().map(ApplyFailure::message),
@@ -190,6 +203,12 @@ public final class StatusReport {
                 report,
                 ConditionReason.ChangesPending,
                 steps + (changing.isEmpty() ? "" : ConditionMessages.of(changing)));
+    }
+
+    private static Optional<String> growingVolumes(ReconcileResult report) {
+        return Optional.of(report.growing())
+                .filter(volumes -> !volumes.isEmpty())
+                .map(volumes -> "volumes are being enlarged: " + KubernetesWaits.describe(volumes));
     }
 
     private static Condition reconciling(ReconcileResult report, ConditionReason reason, String message) {
@@ -221,6 +240,7 @@ public final class StatusReport {
         return plan.stream()
                 .filter(n -> n.blockedBy() != null)
                 .findFirst()
-                .map(n -> n.blockedBy() + ": " + n.node() + " " + n.message());
+                .map(n -> n.blockedBy() + ": " + n.node() + " " + n.message())
+                .or(() -> growingVolumes(report));
     }
 }

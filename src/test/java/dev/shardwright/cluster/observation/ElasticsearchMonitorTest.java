@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.Endpoint;
 import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.WriteBlocks;
 import dev.shardwright.simulation.VirtualClock;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -77,6 +79,47 @@ class ElasticsearchMonitorTest {
         assertThat(fake.count("view")).isEqualTo(60);
         assertThat(fake.count("versions")).isZero();
         assertThat(fresh(STEADY_AGE)).as("never older than one round").isPresent();
+    }
+
+    @Test
+    void blockedWritesAreKnownWithinAMinuteWithoutFurtherRequests() {
+        settle();
+        fake.writeBlocks = new WriteBlocks(List.of("books"), List.of());
+        time.advance(Duration.ofMinutes(1));
+        assertThat(fresh(STEADY_AGE).orElseThrow().writeBlocks()).isEqualTo(fake.writeBlocks);
+        assertThat(notifications).containsExactly(ES, ES);
+        assertThat(fake.requests).hasSize(6);
+    }
+
+    @Test
+    void onlyAShardThatWaitsIsExplainedAndOnlyOnceAMinute() {
+        monitor.watch(ES, TARGET, PollMode.CHANGING);
+        time.advance(Duration.ofMinutes(3));
+        fake.draining = Set.of("d-0");
+        time.advance(Duration.ofSeconds(59));
+        assertThat(fake.count("explain")).isZero();
+
+        time.advance(Duration.ofMinutes(1));
+        Optional<AllocationExplanation> first = fresh(STEADY_AGE).orElseThrow().explanation();
+        assertThat(first.orElseThrow().text()).contains("books[0]", "filter: no node matches");
+        fake.refusals = Map.of("filter", "the same cause with other numbers");
+        time.advance(Duration.ofMinutes(2));
+        assertThat(fake.count("explain")).isEqualTo(3);
+        assertThat(fresh(STEADY_AGE).orElseThrow().explanation()).isEqualTo(first);
+
+        fake.shardsOn = Set.of();
+        time.advance(Duration.ofSeconds(2));
+        assertThat(fresh(STEADY_AGE).orElseThrow().explanation()).isEmpty();
+    }
+
+    @Test
+    void explanationThatFailsDoesNotFailThePoll() {
+        fake.draining = Set.of("d-0");
+        fake.failures.put("explain", FailureKind.UNEXPECTED);
+        monitor.watch(ES, TARGET, PollMode.CHANGING);
+        time.advance(Duration.ofSeconds(60));
+        assertThat(fake.count("explain")).isEqualTo(1);
+        assertThat(fresh(Duration.ofSeconds(2)).orElseThrow().explanation()).isEmpty();
     }
 
     @Test

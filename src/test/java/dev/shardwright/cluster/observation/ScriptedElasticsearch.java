@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.observation;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
@@ -19,6 +20,7 @@ import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.Shutdowns;
 import dev.shardwright.elasticsearch.Statistics;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.WriteBlocks;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -53,6 +55,8 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     List<IndexInfo> indices = List.of(new IndexInfo("books", 0, false, Optional.of(8537000), Map.of()));
     List<VotingExclusion> exclusions = List.of();
     Optional<Long> shardSize = Optional.of(77L);
+    WriteBlocks writeBlocks = WriteBlocks.NONE;
+    Map<String, String> refusals = Map.of("filter", "no node matches");
     boolean closed;
 
     record Request(String name, Instant at) {}
@@ -86,7 +90,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
 
     private ClusterView currentView() {
         return new ClusterView(
-                "es", Optional.of("uuid"), true, Optional.of("m-0"), nodes, List.of("id-m-0"), exclusions);
+                "es", Optional.of("uuid"), true, Optional.of("m-0"), nodes, List.of("id-m-0"), exclusions, writeBlocks);
     }
 
     @Override
@@ -120,6 +124,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<List<ShardCopy>> shardSizes() {
         return reply("sizes", List.of(shard("d-0", shardSize), shard("elsewhere", Optional.of(5L))));
+    }
+
+    @Override
+    public Reply<AllocationExplanation> explain(ShardCopy copy) {
+        return reply("explain", new AllocationExplanation(copy.index() + "[" + copy.shard() + "]", "no", "", refusals));
     }
 
     @Override

@@ -203,13 +203,13 @@ class StatusReportTest {
     void unschedulablePodStallsOnlyAfterAWhile() {
         World just = World.settledWithout(cluster, "es-data-1")
                 .pod(Pods.of(cluster, "data", 1)
-                        .createdAt(NOW.minusSeconds(29).toString())
+                        .createdAt(NOW.minusSeconds(599).toString())
                         .unschedulable("no host")
                         .build());
-        assertCondition(status(cluster, just), "Stalled", "False", "NoActionNeeded");
+        assertCondition(status(cluster, just), "Stalled", "False", "PodsPending");
         World forLong = World.settledWithout(cluster, "es-data-1")
                 .pod(Pods.of(cluster, "data", 1)
-                        .createdAt(NOW.minusSeconds(31).toString())
+                        .createdAt(NOW.minusSeconds(601).toString())
                         .unschedulable("no host")
                         .build());
         assertCondition(status(cluster, forLong), "Stalled", "True", "NodesUnschedulable");

@@ -136,7 +136,8 @@ class WaitingPodsTest {
 
     @Test
     void limitsAreDeadlines() {
-        assertThat(Reports.of(creating(100)).deadlines()).contains(NOW.plusSeconds(500));
+        Scene unmounted = creating(100).world(w -> w.podEvent(NODE, warning("FailedMount", "no", 10)));
+        assertThat(Reports.of(unmounted).deadlines()).contains(NOW.plusSeconds(500));
         assertThat(Reports.of(scene(p -> p.ready().leavingAt(ago(100)))).deadlines())
                 .contains(NOW.plusSeconds(200));
     }

@@ -1,0 +1,91 @@
+package dev.shardwright.cluster.plan;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
+import dev.shardwright.elasticsearch.AllocationFilters;
+import dev.shardwright.elasticsearch.ClusterSettings;
+import dev.shardwright.elasticsearch.IndexInfo;
+import dev.shardwright.elasticsearch.ShardCopy;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Whether the shard copies of a node are assigned again after its restart. A copy comes back as a replica if another one was
+ * active in the meantime, and settings that a user has left can keep replicas out. The cluster would then stay yellow, with
+ * some of its nodes changed.
+ */
+public final class ReplicaReturnRule {
+    private static final String ENABLE = "enable";
+
+    /** A restart can change the address and the attributes of a node, but not its name. */
+    private static final List<String> BY_NAME = List.of("exclude._name", "require._name");
+
+    private ReplicaReturnRule() {}
+
+    /** The first restart that waits because of this rule, and why. */
+    public static Optional<Problem> refusal(List<NodePlan> nodes, Details details) {
+        List<NodePlan> waiting = nodes.stream()
+                .filter(node -> node.blockedBy().equals(Optional.of(NodeRule.ClusterNotHealthy)))
+                .toList();
+        if (waiting.isEmpty()) {
+            return Optional.empty();
+        }
+        ShardTable shards = new ShardTable(details.shards());
+        List<NodeView> all = nodes.stream().map(NodePlan::view).toList();
+        return waiting.stream()
+                .flatMap(node -> obstacle(node.view(), all, shards, details)
+                        .map(why -> new Problem(ConditionReason.ShardsNotAllocated, node.node() + ": " + why))
+                        .stream())
+                .findFirst();
+    }
+
+    static Optional<String> obstacle(NodeView node, Collection<NodeView> all, ShardTable shards, Details details) {
+        return shards.on(node.name()).stream()
+                .filter(copy -> shards.others(copy).anyMatch(ShardCopy::isActive))
+                .flatMap(copy -> disabled(copy, details)
+                        .or(() -> filter(copy, node, details).filter(why -> all.stream()
+                                .filter(other -> other.holdsShards() && !other.is(Intent.Remove))
+                                .filter(other -> shards.others(copy).noneMatch(c -> c.isOn(other.name())))
+                                .allMatch(other -> filter(copy, other, details).isPresent())))
+                        .map(why -> "after a restart, its copy of " + RemovalRules.describe(List.of(copy))
+                                + " would not be assigned again, because " + why + ". Remove this setting, or set"
+                                + " update.ignoreRules: [ClusterNotHealthy]")
+                        .stream())
+                .findFirst();
+    }
+
+    /** The setting of an index replaces that of the cluster. */
+    private static Optional<String> disabled(ShardCopy copy, Details details) {
+        Optional<String> ofIndex = Optional.ofNullable(settings(copy, details).get(ENABLE));
+        return ofIndex.or(() -> details.settings().value(ENABLE))
+                .filter(value -> !value.equalsIgnoreCase("all"))
+                .map(value -> (ofIndex.isPresent() ? name(ENABLE, copy) : ClusterSettings.PREFIX + ENABLE) + " is " + value);
+    }
+
+    private static Optional<String> filter(ShardCopy copy, NodeView node, Details details) {
+        return filter(details.settings().allocation(), node, key -> ClusterSettings.PREFIX + key)
+                .or(() -> filter(settings(copy, details), node, key -> name(key, copy)));
+    }
+
+    private static Optional<String> filter(Map<String, String> settings, NodeView node, UnaryOperator<String> name) {
+        return BY_NAME.stream()
+                .filter(settings::containsKey)
+                .filter(key -> !new AllocationFilters(Map.of(key, settings.get(key)))
+                        .allow(Map.of("_name", node.name()), attribute -> true))
+                .map(key -> name.apply(key) + " is " + settings.get(key))
+                .findFirst();
+    }
+
+    private static Map<String, String> settings(ShardCopy copy, Details details) {
+        IndexInfo index = details.indices().get(copy.index());
+        return index == null ? Map.of() : index.allocation();
+    }
+
+    private static String name(String key, ShardCopy copy) {
+        return "index.routing.allocation." + key + " of " + copy.index();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.Timestamps;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Remembers when each cluster last made {@link Progress}. Nothing of this is written to the status. An operator that has just
+ * started estimates it from the times in the conditions and in the pods.
+ */
+public final class ProgressWatch {
+    /** The first facts after a start of the operator look like progress. */
+    private static final Duration FIRST_FACTS = Duration.ofSeconds(30);
+
+    /** Moves of shards leave no time in Kubernetes. So an operator watches for this long before it reports a new stall. */
+    private static final Duration FIRST_LOOK = Duration.ofMinutes(2);
+
+    /** Empty for a cluster that waits for nothing. */
+    private final Map<ResourceID, Optional<Wait>> clusters = new ConcurrentHashMap<>();
+
+    /**
+     * A wait for one generation of the spec.
+     *
+     * @param countsFrom before this time, higher marks are only recorded
+     * @param highest the highest value that each mark has had
+     */
+    private record Wait(Long generation, Instant countsFrom, Instant lastProgress, Map<String, Long> highest) {}
+
+    /** The same result with the time of the last progress, if the cluster waits. */
+    public ReconcileResult follow(ReconcileResult report) {
+        ResourceID id = ResourceID.fromResource(report.cluster());
+        if (!Progress.isAwaited(report)) {
+            clusters.put(id, Optional.empty());
+            return report;
+        }
+        Long generation = report.cluster().getMetadata().getGeneration();
+        Instant now = report.now();
+        Wait before = clusters.getOrDefault(id, resumed(report))
+                .filter(wait -> Objects.equals(wait.generation(), generation))
+                .orElseGet(() -> new Wait(generation, now, now, Map.of()));
+        Wait after = next(before, report);
+        clusters.put(id, Optional.of(after));
+        return report.withProgress(after.lastProgress());
+    }
+
+    public void forget(ResourceID id) {
+        clusters.remove(id);
+    }
+
+    private static Wait next(Wait before, ReconcileResult report) {
+        Map<String, Long> marks = new HashMap<>(Progress.marks(report));
+        // When a user has removed a reported cause, the cluster needs time again.
+        report.reportedStall()
+                .filter(stall -> !NoProgress.isItsCondition(stall) && StalledCondition.cause(report).isEmpty())
+                .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
+        Map<String, Long> highest = new HashMap<>(before.highest());
+        marks.forEach((name, value) -> highest.merge(name, value, Math::max));
+        Instant last = before.lastProgress();
+        if (Progress.isUnderWay(report)) {
+            last = report.now();
+        } else if (report.now().isBefore(before.countsFrom())) {
+            last = latest(Stream.concat(Stream.of(last), podChanges(report)));
+        } else if (!highest.equals(before.highest())) {
+            last = report.now();
+        }
+        return new Wait(before.generation(), before.countsFrom(), last, highest);
+    }
+
+    /** The wait that an earlier process has reported; empty if the status shows none. */
+    private static Optional<Wait> resumed(ReconcileResult report) {
+        Instant now = report.now();
+        Instant stalled = now.minus(NoProgress.LIMIT).minusSeconds(1);
+        Optional<Instant> last = report.reportedStall()
+                .filter(NoProgress::isItsCondition)
+                .map(stall -> stalled)
+                .or(() -> waitsSince(report).map(since -> latest(Stream.of(since, stalled.plus(FIRST_LOOK)))));
+        return last.map(at ->
+                new Wait(report.cluster().getStatus().observedGeneration(), now.plus(FIRST_FACTS), at, Map.of()));
+    }
+
+    private static Optional<Instant> waitsSince(ReconcileResult report) {
+        return Stream.of(
+                        Conditions.find(report.cluster(), ConditionType.Reconciling.name())
+                                .filter(c -> c.getStatus().equals("True")),
+                        Conditions.find(report.cluster(), ConditionType.Ready.name())
+                                .filter(c -> !c.getStatus().equals("True")))
+                .flatMap(Optional::stream)
+                .flatMap(c -> Timestamps.parse(c.getLastTransitionTime()).stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** When pods were created, were scheduled or became ready. */
+    private static Stream<Instant> podChanges(ReconcileResult report) {
+        return report.seen().pods().stream()
+                .flatMap(pod -> Stream.of(
+                        Optional.of(Timestamps.created(pod)),
+                        NodeCondition.changed("PodScheduled", pod),
+                        NodeCondition.changed("Ready", pod)
+                                .filter(at -> NodeCondition.of(pod).state() == NodeCondition.State.Member)))
+                .flatMap(Optional::stream)
+                .filter(at -> !at.isAfter(report.now()));
+    }
+
+    private static Instant latest(Stream<Instant> times) {
+        return times.max(Comparator.naturalOrder()).orElseThrow();
+    }
+}

@@ -1,0 +1,210 @@
+package dev.shardwright.cluster.status;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static dev.shardwright.cluster.status.Reports.text;
+import static dev.shardwright.cluster.status.Reports.warning;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Pods;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.elasticsearch.AllocationExplanation;
+import dev.shardwright.elasticsearch.ClusterHealth;
+import dev.shardwright.elasticsearch.FailureKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A cluster that comes no closer to its spec is Stalled within 15 minutes, and says why. */
+class ProgressWatchTest {
+    private static final AllocationExplanation WATERMARK = new AllocationExplanation(
+            "logs[0]", "no", "", Map.of("disk_threshold", "above the low watermark", "same_shard", "has a copy"));
+
+    private ProgressWatch watch = new ProgressWatch();
+    private Optional<ElasticClusterStatus> status = Optional.empty();
+    private ReconcileResult last;
+    private long generation = 1;
+    private int seconds;
+    private int writes;
+
+    private static Scene cluster() {
+        return Scene.running("master 3 master", "data 3 data");
+    }
+
+    private static Scene drain(String... shards) {
+        return cluster().wants("master 3 master", "data 2 data").answers(a -> a.draining("es-data-2").shards(shards));
+    }
+
+    private static Scene notJoining() {
+        return cluster().pod("es-data-1", Pods::running).answers(a -> a.without("es-data-1"));
+    }
+
+    /** Reconciles the scene twice a minute, and returns the last condition Stalled. */
+    private String run(int minutes, Scene scene) {
+        for (int i = 0; i < 2 * minutes; i++) {
+            seconds += 30;
+            reconcile(scene);
+        }
+        return text(last, "Stalled");
+    }
+
+    private void reconcile(Scene scene) {
+        ElasticCluster cluster = scene.wanted();
+        cluster.getMetadata().setGeneration(generation);
+        status.ifPresent(cluster::setStatus);
+        Duration age = Duration.ofSeconds(-seconds);
+        Observation seen = scene.answers(a -> a.age(age).detailsAge(age)).observe();
+        last = watch.follow(Reports.of(cluster, seen, Fixtures.noCredentials(), NOW.plusSeconds(seconds)));
+        Optional<ElasticClusterStatus> next = last.isTooEarly() ? status : Optional.of(StatusReport.of(last));
+        writes += next.equals(status) ? 0 : 1;
+        status = next;
+    }
+
+    private void restartOperator(Scene scene) {
+        watch = new ProgressWatch();
+        reconcile(scene.facts(ElasticsearchFacts.NONE));
+    }
+
+    @Test
+    void nodeThatNeverJoins() {
+        assertThat(run(14, notJoining())).startsWith("False");
+        assertThat(last.deadlines()).contains(NOW.plusSeconds(30).plus(NoProgress.LIMIT));
+        assertThat(run(1, notJoining())).startsWith("True NoProgress").contains("kubectl logs es-data-1");
+        run(60, notJoining());
+        assertThat(writes).isEqualTo(2);
+        assertThat(run(1, cluster())).startsWith("False NoActionNeeded");
+    }
+
+    @Test
+    void drainThatStandsStillQuotesElasticsearch() {
+        Scene scene = drain("logs/0: es-data-2 es-data-1", "other/0: es-data-0>es-data-1")
+                .answers(a -> a.explains(WATERMARK));
+        assertThat(run(15, scene))
+                .as("a shard that moves elsewhere is no progress")
+                .startsWith("True ShardsNotAllocated")
+                .contains("logs[0]", "disk_threshold: above the low watermark", "es-data-2")
+                .doesNotContain("same_shard");
+        assertThat(run(1, drain("logs/0: es-data-2>es-data-0 es-data-1"))).startsWith("False");
+    }
+
+    @Test
+    void restartThatWaitsForAReplica() {
+        AllocationExplanation retries = new AllocationExplanation("logs[0]", "no", "", Map.of("max_retry", "retry_failed"));
+        Scene scene = cluster().changed().answers(a -> a.shards("logs/0: es-data-0 -").explains(retries));
+        assertThat(run(15, scene)).startsWith("True ShardsNotAllocated").contains("max_retry: retry_failed");
+    }
+
+    @Test
+    void redClusterWithAllItsNodes() {
+        AllocationExplanation lost = new AllocationExplanation("logs[0]", "no_valid_shard_copy", "no copy is left", Map.of());
+        Scene scene = cluster().answers(a -> a.health(ClusterHealth.Status.RED).shards("logs/0: - -").explains(lost));
+        assertThat(run(15, scene)).startsWith("True ShardsNotAllocated").contains("red", "no copy is left");
+    }
+
+    @Test
+    void clusterThatDoesNotAnswer() {
+        assertThat(run(15, cluster().failing(FailureKind.UNAUTHORIZED)))
+                .startsWith("True NoProgress")
+                .contains("operator's user");
+    }
+
+    @Test
+    void volumeThatDoesNotGrowWithoutAnError() {
+        Scene scene = cluster().world(w -> w.volume("es-data-0", "2Gi", "1Gi"));
+        scene.grown("data", "2Gi");
+        assertThat(run(15, scene)).startsWith("True NoProgress").contains("data-es-data-0 has 1Gi of 2Gi");
+    }
+
+    @Test
+    void largeShardMayMoveForHours() {
+        assertThat(run(120, drain("logs/0: es-data-2>es-data-0 es-data-1"))).startsWith("False NoActionNeeded");
+    }
+
+    @Test
+    void largeShardMayRecoverForHours() {
+        Scene scene = cluster().changed().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"));
+        assertThat(run(120, scene)).startsWith("False NoActionNeeded");
+    }
+
+    @Test
+    void nodesThatAreRestartedOneAfterAnother() {
+        List<String> done = new ArrayList<>();
+        for (String node : List.of("es-data-2", "es-data-1", "es-data-0")) {
+            done.add(node);
+            Scene scene = cluster().changed().current(done.toArray(String[]::new));
+            assertThat(run(12, scene.pod(node, Pods::running).answers(a -> a.without(node))))
+                    .startsWith("False");
+        }
+    }
+
+    @Test
+    void nodeThatStartsAgainAndAgainMakesNoProgress() {
+        Scene starting = cluster().pod("es-data-1", p -> p.reports("present", "none")).answers(a -> a.without("es-data-1"));
+        for (int i = 0; i < 8; i++) {
+            run(1, notJoining());
+            run(1, starting);
+        }
+        assertThat(text(last, "Stalled")).startsWith("True NoProgress");
+    }
+
+    @Test
+    void pausedIsNotStalled() {
+        assertThat(run(60, drain("logs/0: es-data-2 es-data-1").wantsWith("paused: true"))).startsWith("False");
+    }
+
+    @Test
+    void hibernatedIsNotStalled() {
+        Scene scene = Scene.running("all 1 master,data").with("hibernate: true").away("es-all-0");
+        assertThat(run(30, scene.failing(FailureKind.NO_ENDPOINT))).startsWith("False");
+    }
+
+    @Test
+    void changedSpecGetsNewTime() {
+        run(20, notJoining());
+        generation++;
+        assertThat(run(13, notJoining())).startsWith("False");
+    }
+
+    @Test
+    void causeThatAUserHasRemovedGivesNewTime() {
+        Scene unmounted = cluster()
+                .pod("es-data-1", p -> p.initWaiting("prepare", "PodInitializing", null, 0, null))
+                .world(w -> w.podEvent("es-data-1", warning("FailedMount", "no", 0)));
+        assertThat(run(30, unmounted)).startsWith("True VolumeUnavailable");
+        assertThat(run(5, cluster().pod("es-data-1", p -> p.reports("present", "none")))).startsWith("False");
+    }
+
+    @Test
+    void stallStaysWhenTheOperatorStartsAgain() {
+        run(15, drain("logs/0: es-data-2 es-data-1").answers(a -> a.explains(WATERMARK)));
+        int before = writes;
+        restartOperator(drain("logs/0: es-data-2 es-data-1"));
+        reconcile(drain("logs/0: es-data-2 es-data-1"));
+        assertThat(run(5, drain("logs/0: es-data-2 es-data-1"))).startsWith("True ShardsNotAllocated").contains("watermark");
+        assertThat(writes).isEqualTo(before);
+    }
+
+    @Test
+    void restartsOfTheOperatorDoNotHideAStall() {
+        for (int i = 0; i < 3; i++) {
+            restartOperator(notJoining());
+            reconcile(notJoining());
+            run(5, notJoining());
+        }
+        assertThat(text(last, "Stalled")).startsWith("True NoProgress");
+    }
+
+    @Test
+    void restartOfTheOperatorDuringALongDrainIsNoStall() {
+        run(60, drain("logs/0: es-data-2>es-data-0 es-data-1"));
+        restartOperator(drain("logs/0: es-data-2 es-data-1"));
+        assertThat(run(1, drain("logs/0: es-data-2 es-data-1"))).startsWith("False");
+    }
+}
