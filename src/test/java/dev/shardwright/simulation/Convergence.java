@@ -11,6 +11,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.SimElasticsearch;
 import dev.shardwright.simulation.guarantee.ForeignStateKept;
+import dev.shardwright.simulation.kubernetes.StorageClass;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -28,7 +29,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Finds the differences between the spec and the real state of the simulated world. */
-final class Convergence {
+public final class Convergence {
     private final World world;
     private final List<String> differences = new ArrayList<>();
 
@@ -47,6 +48,19 @@ final class Convergence {
             convergence.volumes();
             convergence.leftovers();
             convergence.shards();
+        }
+        return convergence.differences;
+    }
+
+    /** The differences of nodes, volumes and primary shards from the spec, whatever the operator reports. */
+    public static List<String> fromSpec(World world) {
+        Convergence convergence = new Convergence(world);
+        if (world.mayHibernate()) {
+            convergence.addIf(!world.store().list(Pod.class).isEmpty(), "a hibernated cluster has pods");
+        } else {
+            convergence.nodes();
+            convergence.volumes();
+            world.elasticsearch().routing().shards().forEach(s -> convergence.addIf(s.active().findAny().isEmpty(), s + " is missing"));
         }
         return convergence.differences;
     }
@@ -88,7 +102,8 @@ final class Convergence {
         addIf(!members.equals(wanted.keySet()), "members are " + members + ", wanted " + wanted.keySet());
         addIf(es.liveMembers().size() < members.size(), "a member has just stopped");
         ElasticClusterStatus status = world.resource().live().getStatus();
-        addIf(!spec.version().equals(status.version()), "the status has version " + status.version());
+        String version = status == null ? null : status.version();
+        addIf(!spec.version().equals(version), "the status has version " + version);
         Set<String> sets = world.store().list(StatefulSet.class).stream()
                 .map(s -> s.getMetadata().getName())
                 .collect(Collectors.toSet());
@@ -120,9 +135,9 @@ final class Convergence {
                 String claim = Names.claim(Names.node(SimResource.NAME, pool.name(), i));
                 Optional<Quantity> size = world.store()
                         .get(PersistentVolumeClaim.class, claim)
-                        .map(c -> c.getStatus().getCapacity().get("storage"));
+                        .flatMap(StorageClass::capacity);
                 addIf(
-                        !size.equals(Optional.of(new Quantity(pool.storage().size()))),
+                        !size.equals(Optional.of(world.storage().capacityFor(new Quantity(pool.storage().size())))),
                         claim + " has " + size + ", wanted " + pool.storage().size());
             }
         }

@@ -20,6 +20,8 @@ public enum Fault {
     LOST_HOST,
     /** A user deleted a pod. */
     DELETED_POD,
+    /** Kubernetes evicted a pod. */
+    EVICTED_POD,
     /** A user deleted a StatefulSet and orphaned its pods. */
     ORPHANED_PODS
 }

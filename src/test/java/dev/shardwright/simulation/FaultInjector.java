@@ -1,7 +1,9 @@
 package dev.shardwright.simulation;
 
+import dev.shardwright.simulation.kubernetes.Evictions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 
 /**
  * Injects and repairs faults that the operator does not cause. Some guarantees are not checked for a short time after a
@@ -41,5 +43,23 @@ final class FaultInjector {
         world.trace().count(Fault.DELETED_POD);
         world.trace().log("user", "deletes pod ", pod.getMetadata().getName());
         world.deletions().delete(pod, false);
+    }
+
+    /** Asks to evict each of these pods. Returns whether all of them are being deleted. */
+    boolean evict(List<Pod> pods) {
+        Evictions api = new Evictions(world.store());
+        boolean all = true;
+        for (Pod pod : pods) {
+            if (!api.accepts(pod)) {
+                all = false;
+            } else if (pod.getMetadata().getDeletionTimestamp() == null) {
+                world.trace().count(Fault.EVICTED_POD);
+                world.trace().log("kubernetes", "EVICTS ", pod.getMetadata().getName());
+                world.guarantees().evicted(pod.getMetadata().getName());
+                world.disturb(POD_UNKNOWN);
+                world.deletions().delete(pod, false);
+            }
+        }
+        return all;
     }
 }

@@ -211,7 +211,7 @@ class GuaranteesTest {
     void claimsAreNotDeleted() {
         PersistentVolumeClaim claim =
                 world.store().get(PersistentVolumeClaim.class, "data-es-data-0").orElseThrow();
-        assertBroken("NothingLost", () -> world.kubernetes().delete(claim));
+        assertBroken("OnlyLostVolumesDeleted", () -> world.kubernetes().delete(claim));
     }
 
     @Test
@@ -246,7 +246,7 @@ class GuaranteesTest {
                         empty,
                         false,
                         List.of("es-master-0"),
-                        Optional.empty()));
+                        Optional.empty(), Map.of()));
         assertBroken("OneBootstrap", () -> advance(5_000));
     }
 

@@ -39,10 +39,6 @@ final class MinimizedStory {
 
     @Override
     public String toString() {
-        Simulation.Result result = Simulation.run(seed, story, ReconciliationFactory.REAL, true);
-        return "seed " + seed + ": "
-                + result.failure().map(Throwable::toString).orElse("does not fail when tracing is on")
-                + System.lineSeparator()
-                + String.join(System.lineSeparator(), result.trace());
+        return Simulation.run(seed, story, ReconciliationFactory.REAL, true).report(seed);
     }
 }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Runs the steps of a scripted story in order. */
 final class ScriptRunner {
@@ -218,10 +217,7 @@ final class ScriptRunner {
     }
 
     private static Optional<Condition> stalled(World world) {
-        return Stream.ofNullable(world.resource().live().getStatus())
-                .flatMap(status -> status.conditions().stream())
-                .filter(c -> c.getType().equals("Stalled") && c.getStatus().equals("True"))
-                .findFirst();
+        return world.resource().condition("Stalled", "True");
     }
 
     /** A user deletes a pod. */

@@ -46,6 +46,12 @@ public final class Simulation {
      * @param trace   the trace, if tracing was on
      */
     public record Result(Optional<Throwable> failure, List<String> trace, World world) {
+        /** The failure and the trace, as text. */
+        String report(long seed) {
+            return "seed " + seed + ": " + failure.map(Throwable::toString).orElse("does not fail when tracing is on")
+                    + System.lineSeparator() + String.join(System.lineSeparator(), trace);
+        }
+
         /** Runs the story and returns its result. */
         static Result of(World world, Runnable story) {
             Optional<Throwable> failure = Optional.empty();

@@ -36,10 +36,16 @@ class SimulationTest {
     void guaranteesHold() {
         long first = Long.getLong("simulation.seed", 1);
         long runs = Long.getLong("simulation.runs", Long.getLong("simulation.seed") == null ? Stories.outOf(MANY) : 1);
-        Map<Enum<?>, Integer> happened = check(LongStream.range(first, first + runs), Story::of);
+        Map<Enum<?>, Integer> happened = check(
+                LongStream.range(first, first + runs),
+                seed -> IncidentStory.has(seed) ? IncidentStory.run(seed, false) : run(seed, Story.of(seed)),
+                seed -> IncidentStory.has(seed)
+                        ? IncidentStory.run(seed, true).report(seed)
+                        : MinimizedStory.of(seed, Story.of(seed)).toString());
         if (runs >= MANY) {
             List<Enum<?>> all = new ArrayList<>(List.of(Edit.values()));
             all.addAll(List.of(Fault.values()));
+            all.addAll(List.of(Incident.values()));
             assertThat(happened).containsOnlyKeys(all);
         }
     }
@@ -55,20 +61,26 @@ class SimulationTest {
         return SeedFiles.lines("regression-seeds.txt").stream().mapToLong(Long::parseLong);
     }
 
-    /** Returns how often each change and each fault has occurred. */
-    private static Map<Enum<?>, Integer> check(LongStream seeds, LongFunction<Story> stories) {
+    private static Simulation.Result run(long seed, Story story) {
+        return Simulation.run(seed, story, ReconciliationFactory.REAL, false);
+    }
+
+    private static void check(LongStream seeds, LongFunction<Story> stories) {
+        check(seeds, seed -> run(seed, stories.apply(seed)), seed -> MinimizedStory.of(seed, stories.apply(seed)).toString());
+    }
+
+    /** Returns how often each change, fault and incident has occurred. */
+    private static Map<Enum<?>, Integer> check(LongStream seeds, LongFunction<Simulation.Result> stories, LongFunction<String> report) {
         Map<Enum<?>, Integer> happened = new ConcurrentHashMap<>();
         Optional<Long> failed = seeds.parallel()
                 .filter(seed -> {
-                    Simulation.Result result =
-                            Simulation.run(seed, stories.apply(seed), ReconciliationFactory.REAL, false);
+                    Simulation.Result result = stories.apply(seed);
                     result.world().trace().counts().forEach((what, count) -> happened.merge(what, count, Integer::sum));
                     return result.failure().isPresent();
                 })
                 .boxed()
                 .findFirst();
-        failed.ifPresent(
-                seed -> fail(MinimizedStory.of(seed, stories.apply(seed)).toString()));
+        failed.ifPresent(seed -> fail(report.apply(seed)));
         return happened;
     }
 }

@@ -8,13 +8,16 @@ import dev.shardwright.simulation.elasticsearch.Volumes;
 import dev.shardwright.simulation.elasticsearch.Writer;
 import dev.shardwright.simulation.guarantee.Guarantees;
 import dev.shardwright.simulation.kubernetes.Deletions;
+import dev.shardwright.simulation.kubernetes.Events;
 import dev.shardwright.simulation.kubernetes.Hosts;
+import dev.shardwright.simulation.kubernetes.Infrastructure;
 import dev.shardwright.simulation.kubernetes.Interruptions;
 import dev.shardwright.simulation.kubernetes.Kubelets;
 import dev.shardwright.simulation.kubernetes.ObjectStore;
 import dev.shardwright.simulation.kubernetes.SimKubernetes;
 import dev.shardwright.simulation.kubernetes.StatefulSetController;
-import dev.shardwright.simulation.kubernetes.VolumeResizer;
+import dev.shardwright.simulation.kubernetes.StorageClass;
+import dev.shardwright.simulation.kubernetes.StorageDriver;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.operator.SimOperator;
 import dev.shardwright.simulation.operator.SimResource;
@@ -30,6 +33,8 @@ public final class World {
     private final ObjectStore store = new ObjectStore(clock);
     private final Hosts hosts = new Hosts(HOSTS);
     private final Volumes volumes = new Volumes();
+    private final StorageClass storage = new StorageClass();
+    private final Circumstances circumstances = new Circumstances();
     private final Interruptions interruptions;
     private final SimElasticsearch elasticsearch;
     private final SimApi api;
@@ -63,12 +68,13 @@ public final class World {
         elasticsearch = new SimElasticsearch(clock, random.split(), trace);
         api = new SimApi(clock, random.split(), trace, elasticsearch, SimResource.NAME, knowsShutdowns);
         deletions = new Deletions(clock, random.split(), store);
-        new StatefulSetController(clock, random.split(), store, deletions);
-        new VolumeResizer(clock, random.split(), store);
-        kubelets = new Kubelets(clock, random.split(), trace, store, hosts, volumes, elasticsearch);
+        new StatefulSetController(clock, random.split(), store, deletions, storage);
+        Events events = new Events(clock);
+        new StorageDriver(clock, random.split(), store, storage, events);
+        kubelets = new Kubelets(clock, random.split(), trace, store, hosts, volumes, storage, events, elasticsearch);
         writer = new Writer(clock, elasticsearch, volumes);
         guarantees = new Guarantees(this);
-        kubernetes = new SimKubernetes(store, deletions, interruptions, guarantees, trace);
+        kubernetes = new SimKubernetes(store, storage, deletions, interruptions, guarantees, trace);
         operator = new SimOperator(
                 clock,
                 random.split(),
@@ -77,7 +83,7 @@ public final class World {
                 kubernetes,
                 interruptions,
                 api,
-                hosts,
+                new Infrastructure(hosts, storage, events),
                 resource,
                 factory,
                 guarantees::reconciled);
@@ -108,6 +114,16 @@ public final class World {
     /** The Kubernetes nodes. */
     public Hosts hosts() {
         return hosts;
+    }
+
+    /** The behavior of the storage. */
+    public StorageClass storage() {
+        return storage;
+    }
+
+    /** What the story knows about the cause of a wait. */
+    public Circumstances circumstances() {
+        return circumstances;
     }
 
     /** The volumes behind the claims. */

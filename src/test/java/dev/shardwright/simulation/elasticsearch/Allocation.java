@@ -20,27 +20,121 @@ public final class Allocation {
             "disk.watermark.high", HIGH + "%",
             "disk.watermark.flood_stage", "95%"));
 
+    private final Map<String, String> administered = new TreeMap<>();
+    private final SimElasticsearch cluster;
+    private List<String> transientAwareness = List.of();
+
+    Allocation(SimElasticsearch cluster) {
+        this.cluster = cluster;
+    }
+
     /** Settings below cluster.routing.allocation. */
     public Map<String, String> settings() {
         return settings;
     }
 
+    /** An administrator changes a setting. */
+    public void administer(String key, String value) {
+        administered.put(key, value);
+        settings.put(key, value);
+    }
+
+    /** The settings that an administrator has changed. */
+    public Map<String, String> administered() {
+        return administered;
+    }
+
+    /** The awareness attributes in the transient settings. */
+    public List<String> transientAwareness() {
+        return transientAwareness;
+    }
+
+    /** Sets the transient awareness attributes. An empty list removes the setting. */
+    public void setTransientAwareness(List<String> attributes) {
+        transientAwareness = List.copyOf(attributes);
+    }
+
+    /** The awareness attributes in effect: the transient ones, or those in the file of the elected master. */
+    public List<String> awareness() {
+        return transientAwareness.isEmpty() ? awarenessInFile() : transientAwareness;
+    }
+
+    private List<String> awarenessInFile() {
+        return cluster.master().filter(master -> master.attributes().containsKey(EsNode.ZONE)).isPresent()
+                ? List.of(EsNode.ZONE)
+                : List.of();
+    }
+
     /** Whether a node may get a copy of a shard. */
-    boolean allows(Shard shard, EsNode node, Routing routing) {
+    boolean allows(Shard shard, Copy copy, EsNode node, Routing routing) {
+        return allows(shard, copy, node, routing, awareness());
+    }
+
+    /** Whether a node could get a copy without the transient awareness attributes. */
+    boolean allowsByFile(Shard shard, Copy copy, EsNode node, Routing routing) {
+        return allows(shard, copy, node, routing, awarenessInFile());
+    }
+
+    private boolean allows(Shard shard, Copy copy, EsNode node, Routing routing, List<String> awareness) {
         return node.holdsShards()
                 && !shard.isOn(node)
+                && isEnabled(copy)
                 && !isFilteredOut(shard.index(), node)
                 && routing.isInTier(shard.index(), node)
                 && isNewEnough(shard, node)
-                && (shard.index().isPartiallyMounted()
-                        || used(node, routing) + shard.index().shardBytes() <= percent(node, LOW));
+                && hasSpace(shard, node, routing)
+                && AwarenessDecider.allows(awareness, shard, copy, node, cluster.members());
+    }
+
+    /** What the deciders say that refuse a node, by their names. */
+    Map<String, String> refusals(Shard shard, Copy copy, EsNode node, Routing routing) {
+        Map<String, String> refusals = new TreeMap<>();
+        if (shard.isOn(node)) {
+            refusals.put("same_shard", "a copy of this shard is already on this node");
+        }
+        if (!isEnabled(copy)) {
+            refusals.put("enable", "not allowed by [cluster.routing.allocation.enable=" + settings.get("enable") + "]");
+        }
+        if (isFilteredOut(shard.index(), node)) {
+            refusals.put("filter", "the node matches a filter of [cluster.routing.allocation.exclude]");
+        }
+        if (!routing.isInTier(shard.index(), node)) {
+            refusals.put("data_tier", "the node is not in the preferred tier of the index");
+        }
+        if (!isNewEnough(shard, node)) {
+            refusals.put("node_version", "the node is older than that of the primary");
+        }
+        if (!hasSpace(shard, node, routing)) {
+            refusals.put("disk_threshold", "the node is above [cluster.routing.allocation.disk.watermark.low]");
+        }
+        if (!AwarenessDecider.allows(awareness(), shard, copy, node, cluster.members())) {
+            refusals.put("awareness", "too many copies for the attributes " + awareness());
+        }
+        return refusals;
     }
 
     /** Whether a copy may stay where it is. */
-    boolean keeps(Shard shard, EsNode node, Routing routing) {
+    boolean keeps(Shard shard, Copy copy, Routing routing) {
+        EsNode node = copy.node().orElseThrow();
         return !isFilteredOut(shard.index(), node)
                 && routing.isInTier(shard.index(), node)
-                && (shard.index().isPartiallyMounted() || used(node, routing) <= percent(node, HIGH));
+                && (shard.index().isPartiallyMounted() || used(node, routing) <= watermark(node, "high"))
+                && AwarenessDecider.allows(awareness(), shard, copy, node, cluster.members());
+    }
+
+    /** The setting does not apply to a primary that starts from its own data. */
+    private boolean isEnabled(Copy copy) {
+        String enable = settings.get("enable");
+        return enable.equals("all") || (enable.equals("primaries") && copy.isPrimary());
+    }
+
+    private boolean hasSpace(Shard shard, EsNode node, Routing routing) {
+        return shard.index().isPartiallyMounted() || used(node, routing) + shard.index().shardBytes() <= watermark(node, "low");
+    }
+
+    private long watermark(EsNode node, String name) {
+        String text = settings.get("disk.watermark." + name);
+        return percent(node, Integer.parseInt(text, 0, text.length() - 1, 10));
     }
 
     /** A shard copy is never allocated to a node with an older version than the node of the primary. */

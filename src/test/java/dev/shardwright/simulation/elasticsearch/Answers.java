@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The responses of the elected master, without faults. */
 final class Answers {
@@ -69,9 +70,7 @@ final class Answers {
                                 n.process(),
                                 n.name(),
                                 n.roles(),
-                                n.pod()
-                                        .map(uid -> Map.of(Member.POD_ATTRIBUTE, uid))
-                                        .orElse(Map.of())))
+                                attributes(n)))
                         .toList(),
                 List.copyOf(cluster.votes().config()),
                 cluster.votes().exclusions());
@@ -98,7 +97,10 @@ final class Answers {
     }
 
     ClusterSettings settings() {
-        return new ClusterSettings(cluster.routing().allocation().settings());
+        Allocation allocation = cluster.routing().allocation();
+        Map<String, String> settings = new TreeMap<>(allocation.settings());
+        settings.put("awareness.attributes", String.join(",", allocation.awareness()));
+        return new ClusterSettings(settings, allocation.transientAwareness(), List.of());
     }
 
     List<IndexInfo> indices() {
@@ -122,5 +124,38 @@ final class Answers {
                 .map(n -> new NodeDisk(
                         n.name(), n.volume().capacity(), n.volume().capacity() - Allocation.used(n, cluster.routing())))
                 .toList();
+    }
+
+    private static Map<String, String> attributes(EsNode node) {
+        Map<String, String> attributes = new TreeMap<>(node.attributes());
+        node.pod().ifPresent(uid -> attributes.put(Member.POD_ATTRIBUTE, uid));
+        return attributes;
+    }
+
+    /** Why a copy is not assigned, or does not leave its node; empty if there is no such copy. */
+    Optional<AllocationExplanation> explain(ShardCopy asked) {
+        return cluster.routing().shards().stream()
+                .filter(s -> s.index().name().equals(asked.index()) && s.number() == asked.shard())
+                .flatMap(s -> s.copies().stream()
+                        .filter(c -> c.isPrimary() == asked.primary() && c.node().map(EsNode::name).equals(asked.node()))
+                        .map(c -> explain(s, c)))
+                .findFirst();
+    }
+
+    private AllocationExplanation explain(Shard shard, Copy copy) {
+        String name = shard.index().name() + "[" + shard.number() + "]";
+        if (copy.isPrimary() && !copy.isAssigned() && !shard.inSync().isEmpty()) {
+            return new AllocationExplanation(name, "no_valid_shard_copy", "no node has a copy that is in sync", Map.of());
+        }
+        List<Map<String, String>> byNode = cluster.liveMembers().stream()
+                .filter(n -> n.holdsShards() && !copy.isOn(n))
+                .map(n -> cluster.routing().allocation().refusals(shard, copy, n, cluster.routing()))
+                .toList();
+        if (byNode.contains(Map.of())) {
+            return new AllocationExplanation(name, copy.delayedUntil() > clock.now() ? "allocation_delayed" : "throttled", "", Map.of());
+        }
+        Map<String, String> refusals = new TreeMap<>();
+        byNode.forEach(refusals::putAll);
+        return new AllocationExplanation(name, "no", "no node may have this copy", refusals);
     }
 }

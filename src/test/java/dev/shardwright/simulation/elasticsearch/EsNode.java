@@ -2,10 +2,17 @@ package dev.shardwright.simulation.elasticsearch;
 
 import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** An Elasticsearch process. Each start of a node creates a new one. */
 public final class EsNode {
+    /** The node attribute with the name of the host. */
+    public static final String HOST = "k8s_node_name";
+    /** The node attribute with the zone. A node that has it also has allocation awareness for it in its file. */
+    public static final String ZONE = "zone";
+
+    private final Map<String, String> attributes;
     private final String name;
     private final String id;
     private final String process;
@@ -32,7 +39,9 @@ public final class EsNode {
             Volume volume,
             boolean drainable,
             List<String> initialMasters,
-            Optional<String> pod) {
+            Optional<String> pod,
+            Map<String, String> attributes) {
+        this.attributes = Map.copyOf(attributes);
         this.name = name;
         this.id = id;
         this.process = process;
@@ -52,6 +61,11 @@ public final class EsNode {
     /** The node id, which is stored on the volume. */
     public String id() {
         return id;
+    }
+
+    /** Its attributes for allocation awareness. */
+    public Map<String, String> attributes() {
+        return attributes;
     }
 
     String process() {

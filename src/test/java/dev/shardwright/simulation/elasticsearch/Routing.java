@@ -26,7 +26,7 @@ public final class Routing {
     private final SeededRandom random;
     private final Trace trace;
     private final SimElasticsearch cluster;
-    private final Allocation allocation = new Allocation();
+    private final Allocation allocation;
     private final List<Index> indices = new ArrayList<>();
     private final List<Shard> shards = new ArrayList<>();
     private final Map<String, Shutdowns.Entry> shutdowns = new LinkedHashMap<>(); // by node id
@@ -37,6 +37,7 @@ public final class Routing {
         this.random = random;
         this.trace = trace;
         this.cluster = cluster;
+        this.allocation = new Allocation(cluster);
     }
 
     /** Creates an index. Its shard copies are unassigned at first. */
@@ -114,8 +115,8 @@ public final class Routing {
                 shard.copies().stream().filter(c -> !c.isAssigned()).forEach(c -> assignReplica(shard, c));
                 shard.copies().stream()
                         .filter(c -> c.state() == State.STARTED)
-                        .filter(c -> !allocation.keeps(shard, c.node().orElseThrow(), this))
-                        .forEach(c -> best(shard).ifPresent(to -> move(shard, c, to)));
+                        .filter(c -> !allocation.keeps(shard, c, this))
+                        .forEach(c -> best(shard, c).ifPresent(to -> move(shard, c, to)));
             }
         }
         balance();
@@ -163,7 +164,7 @@ public final class Routing {
 
     private void assignPrimary(Shard shard, Copy copy) {
         boolean fresh = shard.inSync().isEmpty();
-        Optional<EsNode> holder = fresh ? best(shard) : holder(shard);
+        Optional<EsNode> holder = fresh ? best(shard, copy) : holder(shard);
         holder.ifPresent(node -> {
             copy.initialize(
                     node,
@@ -190,9 +191,9 @@ public final class Routing {
     private void assignReplica(Shard shard, Copy copy) {
         Optional<EsNode> known = dataNodes().stream()
                 .filter(n -> n.volume().copies().containsKey(shard) && hasRoom(n))
-                .filter(n -> allocation.allows(shard, n, this))
+                .filter(n -> allocation.allows(shard, copy, n, this))
                 .findFirst();
-        Optional<EsNode> node = known.isPresent() || clock.now() < copy.delayedUntil() ? known : best(shard);
+        Optional<EsNode> node = known.isPresent() || clock.now() < copy.delayedUntil() ? known : best(shard, copy);
         node.ifPresent(n -> {
             copy.initialize(n, ++allocations);
             later(copy, 500, known.isPresent() ? 2_000 : 8_000, () -> {
@@ -237,12 +238,12 @@ public final class Routing {
         EsNode fullest =
                 nodes.stream().max(Comparator.comparingLong(this::load)).orElseThrow();
         for (Shard shard : shards) {
-            Optional<EsNode> to = best(shard).filter(n -> load(fullest) - load(n) > 1);
             Optional<Copy> copy = shard.copies().stream()
                     .filter(c -> c.node().filter(fullest::equals).isPresent())
                     .findFirst();
-            if (to.isPresent() && copy.isPresent()) {
-                move(shard, copy.get(), to.get());
+            Optional<EsNode> to = copy.flatMap(c -> best(shard, c)).filter(n -> load(fullest) - load(n) > 1);
+            if (to.isPresent()) {
+                move(shard, copy.orElseThrow(), to.get());
                 return;
             }
         }
@@ -256,7 +257,7 @@ public final class Routing {
         return shards.stream()
                 .filter(s -> s.primary().filter(c -> c.state() == State.STARTED).isEmpty()
                         || s.copies().stream()
-                                .anyMatch(c -> c.state() != State.STARTED && (c.isAssigned() || best(s).isPresent())))
+                                .anyMatch(c -> c.state() != State.STARTED && (c.isAssigned() || best(s, c).isPresent())))
                 .findFirst();
     }
 
@@ -265,13 +266,23 @@ public final class Routing {
         return shards.stream()
                 .filter(s -> !lacksTier(s))
                 .filter(s -> s.primary().filter(Copy::isActive).isEmpty()
-                        || s.copies().stream().anyMatch(c -> !c.isActive() && (c.isAssigned() || best(s).isPresent())))
+                        || s.copies().stream().anyMatch(c -> !c.isActive() && (c.isAssigned() || best(s, c).isPresent())))
                 .findFirst();
     }
 
-    private Optional<EsNode> best(Shard shard) {
+    /** Returns a shard with a replica that only the transient awareness attributes keep unassigned. */
+    public Optional<Shard> withoutPlaceByAwareness() {
+        return shards.stream()
+                .filter(s -> s.primary().filter(Copy::isActive).isPresent())
+                .filter(s -> s.copies().stream().anyMatch(c -> !c.isAssigned()
+                        && dataNodes().stream().noneMatch(n -> allocation.allows(s, c, n, this))
+                        && dataNodes().stream().anyMatch(n -> allocation.allowsByFile(s, c, n, this))))
+                .findFirst();
+    }
+
+    private Optional<EsNode> best(Shard shard, Copy copy) {
         return dataNodes().stream()
-                .filter(n -> hasRoom(n) && allocation.allows(shard, n, this))
+                .filter(n -> hasRoom(n) && allocation.allows(shard, copy, n, this))
                 .min(Comparator.comparingLong(this::load));
     }
 

@@ -5,6 +5,7 @@ import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.ClusterState;
+import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.Endpoint;
@@ -159,6 +160,20 @@ public final class SimApi implements ElasticsearchApi {
                         ClusterSettings.DRAIN_KEY,
                         String.join(",", nodeNames.stream().sorted().toList()));
             }
+            return true;
+        });
+    }
+
+    @Override
+    public Reply<AllocationExplanation> explain(ShardCopy copy) {
+        Optional<AllocationExplanation> explanation = answers.explain(copy);
+        return explanation.isPresent() ? ask(explanation::get) : new Reply.Failure<>(FailureKind.UNEXPECTED, "no such copy");
+    }
+
+    @Override
+    public Reply<Done> setAwareness(List<String> attributes) {
+        return change("awareness " + attributes, () -> {
+            cluster.routing().allocation().setTransientAwareness(attributes);
             return true;
         });
     }

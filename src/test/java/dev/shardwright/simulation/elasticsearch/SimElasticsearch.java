@@ -88,6 +88,10 @@ public final class SimElasticsearch {
 
     private void end(EsNode node, int noticed) {
         alive.remove(node);
+        if (members.stream().noneMatch(member -> member.isMasterEligible() && alive.contains(member))) {
+            // Transient settings are only in the memory of the nodes.
+            routing.allocation().setTransientAwareness(List.of());
+        }
         changed();
         clock.after(noticed, () -> {
             missed.add(node);

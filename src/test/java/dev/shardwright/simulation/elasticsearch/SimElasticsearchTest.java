@@ -185,7 +185,7 @@ class SimElasticsearchTest {
                 volume,
                 true,
                 master ? MASTERS : List.of(),
-                Optional.empty()));
+                Optional.empty(), Map.of()));
     }
 
     private void stop(String... names) {

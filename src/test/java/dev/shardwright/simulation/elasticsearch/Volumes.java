@@ -2,14 +2,18 @@ package dev.shardwright.simulation.elasticsearch;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The volumes of the volume claims. Deleting a claim also deletes its volume. */
 public final class Volumes {
     private final Map<String, Volume> byClaim = new LinkedHashMap<>(); // by UID
+    private final List<Volume> inBackup = new ArrayList<>();
     private int made;
 
     /** The volume of a claim, with the size that the claim has now. */
@@ -34,8 +38,16 @@ public final class Volumes {
         byClaim.remove(claim.getMetadata().getUid());
     }
 
+    /** Takes the volume away from its claim without deleting it; empty if no process ever used it. */
+    public Optional<Volume> backUp(PersistentVolumeClaim claim) {
+        Optional<Volume> volume = Optional.ofNullable(byClaim.remove(claim.getMetadata().getUid()));
+        volume.ifPresent(inBackup::add);
+        return volume;
+    }
+
     /** Binds a lost volume to a claim, in place of the claim's new volume. */
     public void bringBack(Volume volume, PersistentVolumeClaim claim) {
+        inBackup.remove(volume);
         byClaim.put(claim.getMetadata().getUid(), volume);
     }
 
@@ -45,6 +57,6 @@ public final class Volumes {
     }
 
     Collection<Volume> all() {
-        return byClaim.values();
+        return Stream.concat(byClaim.values().stream(), inBackup.stream()).toList();
     }
 }

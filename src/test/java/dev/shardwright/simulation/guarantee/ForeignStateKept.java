@@ -49,7 +49,11 @@ public final class ForeignStateKept implements Guarantee {
         Map<String, String> settings =
                 world.elasticsearch().routing().allocation().settings();
         filtered |= settings.containsKey(FILTER);
-        if (filtered && !FOREIGN_NODE.equals(settings.get(FILTER))) {
+        Map<String, String> administered = world.elasticsearch().routing().allocation().administered();
+        if (!settings.entrySet().containsAll(administered.entrySet())) {
+            throw broken("the administrator has set ", administered, ", and the settings are ", settings);
+        }
+        if (filtered && !administered.getOrDefault(FILTER, FOREIGN_NODE).equals(settings.get(FILTER))) {
             throw broken("the administrator's filter is ", settings.get(FILTER));
         }
         List<String> exclusions = world.elasticsearch().votes().exclusions().stream()

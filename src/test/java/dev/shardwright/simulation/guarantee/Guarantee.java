@@ -6,6 +6,7 @@ import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.simulation.Violation;
 import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.stream.Stream;
 
 /** A property that must always hold. It is checked against the real state, which the operator cannot see. */
@@ -16,6 +17,12 @@ interface Guarantee {
 
     /** Called before the operator applies or deletes an object. */
     default void writes(World world, HasMetadata object) {}
+
+    /** Called before the operator deletes a volume claim. */
+    default void deletes(World world, PersistentVolumeClaim claim) {}
+
+    /** Called when Kubernetes has accepted the eviction of a node. */
+    default void evicted(World world, String node) {}
 
     /** Called after each reconcile. */
     default void after(World world, ReconcileResult result) {}

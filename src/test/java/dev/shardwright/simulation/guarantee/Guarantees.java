@@ -4,7 +4,6 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ordinals;
-import dev.shardwright.simulation.Violation;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.kubernetes.OperatorWrites;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -45,7 +44,14 @@ public final class Guarantees implements OperatorWrites {
                 new NoWritesWhilePaused(),
                 new WaitingHasReason(),
                 new ForeignStateKept(),
-                new NothingLost());
+                new NothingLost(),
+                new OnlyLostVolumesDeleted(world),
+                new EvictionsSafe(),
+                new AwarenessShutsNobodyOut(),
+                new NothingRepeated(),
+                new NoSilentWait(),
+                new NoFalseAlarm(),
+                new DoneMeansGrown());
     }
 
     /** Call this after each event. */
@@ -58,6 +64,11 @@ public final class Guarantees implements OperatorWrites {
     public void reconciled(ReconcileResult result) {
         last = Optional.of(result);
         all.forEach(g -> g.after(world, result));
+    }
+
+    /** Call this when Kubernetes has accepted the eviction of a node, before its pod is deleted. */
+    public void evicted(String node) {
+        all.forEach(g -> g.evicted(world, node));
     }
 
     public Optional<ReconcileResult> lastReconcile() {
@@ -95,10 +106,7 @@ public final class Guarantees implements OperatorWrites {
     public void deletes(HasMetadata object, boolean leavesChildren) {
         all.forEach(g -> g.writes(world, object));
         switch (object) {
-            case PersistentVolumeClaim claim ->
-                throw new Violation(
-                        "NothingLost",
-                        "the operator deletes " + claim.getMetadata().getName());
+            case PersistentVolumeClaim claim -> all.forEach(g -> g.deletes(world, claim));
             case StatefulSet set
             when !leavesChildren ->
                 takeDown(

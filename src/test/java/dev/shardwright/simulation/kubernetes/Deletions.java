@@ -53,8 +53,9 @@ public final class Deletions {
         }
     }
 
+    /** Only a pod that is scheduled protects its claim. */
     private void releaseClaim(String pod) {
-        if (store.get(Pod.class, pod).isEmpty()) {
+        if (store.get(Pod.class, pod).filter(p -> p.getSpec().getNodeName() != null).isEmpty()) {
             store.get(PersistentVolumeClaim.class, "data-" + pod)
                     .filter(c -> c.getMetadata().getDeletionTimestamp() != null)
                     .ifPresent(store::remove);

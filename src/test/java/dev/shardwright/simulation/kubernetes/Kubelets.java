@@ -18,13 +18,19 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The scheduler and the kubelets: schedule, prepare, start and stop pods, and report their readiness and crashes. */
 public final class Kubelets {
+    /** The text of the scheduler for a pod that fits on no host. */
+    public static final String NO_HOST = "no simulated host fits";
+
     private final VirtualClock clock;
     private final SeededRandom random;
     private final Trace trace;
@@ -33,6 +39,9 @@ public final class Kubelets {
     private final Volumes volumes;
     private final SimElasticsearch elasticsearch;
     private final Map<String, Running> running = new HashMap<>(); // by UID of the pod
+    private final StorageClass storage;
+    private final Events events;
+    private final Set<String> earlierRevisions = new HashSet<>();
     private int addresses;
 
     private record Running(EsNode node, String report, String ip, Instant since, boolean helperBroken) {
@@ -50,6 +59,8 @@ public final class Kubelets {
             ObjectStore store,
             Hosts hosts,
             Volumes volumes,
+            StorageClass storage,
+            Events events,
             SimElasticsearch elasticsearch) {
         this.clock = clock;
         this.random = random;
@@ -57,6 +68,8 @@ public final class Kubelets {
         this.store = store;
         this.hosts = hosts;
         this.volumes = volumes;
+        this.storage = storage;
+        this.events = events;
         this.elasticsearch = elasticsearch;
         store.watch(this::changed);
         elasticsearch.onReadiness(this::readiness);
@@ -76,10 +89,29 @@ public final class Kubelets {
         }
     }
 
+    /** The pod template of this revision is that of an earlier operator: its nodes do not name their hosts. */
+    public void isOfEarlierOperator(String revision) {
+        earlierRevisions.add(revision);
+    }
+
+    /** Deletes the Node object of a host that does not run. The garbage collector removes its pods a minute later. */
+    public void deleteNode(String host) {
+        trace.log("kubernetes", "NODE DELETED ", host);
+        hosts.delete(host);
+        clock.after(60_000, () -> {
+            if (!hosts.exists(host)) {
+                on(host).forEach(store::remove);
+            }
+        });
+    }
+
     /** A failed host recovers: its terminating pods are removed, and its other pods start again. */
     public void bringBack(String host) {
         trace.log("kubernetes", "host back ", host);
         hosts.setUp(host, true);
+        if (!hosts.exists(host)) {
+            hosts.register(host);
+        }
         for (Pod pod : on(host)) {
             if (pod.getMetadata().getDeletionTimestamp() != null) {
                 store.remove(pod);
@@ -103,12 +135,15 @@ public final class Kubelets {
     }
 
     private void schedule(Pod pod) {
-        Optional<String> host = hosts.place(pod, store.list(Pod.class), random);
+        Optional<PersistentVolumeClaim> claim = store.get(PersistentVolumeClaim.class, Names.claim(pod.getMetadata().getName()))
+                .filter(c -> StorageClass.capacity(c).isPresent());
+        Optional<String> host =
+                claim.flatMap(c -> hosts.place(pod, store.list(Pod.class), random, h -> storage.reaches(c, h, hosts)));
         if (host.isEmpty()) {
-            report(pod, PodStatuses.unschedulable());
-            soon(5_000, 10_000, pod, this::schedule);
+            waitIn(pod, PodStatuses.unschedulable(claim.isEmpty() ? "pod has unbound immediate PersistentVolumeClaims" : NO_HOST), this::schedule);
             return;
         }
+        storage.usedOn(claim.orElseThrow(), host.get(), hosts);
         Pod placed = store.update(
                 pod,
                 p -> p.setSpec(
@@ -126,6 +161,9 @@ public final class Kubelets {
         String image = pod.getSpec().getContainers().getFirst().getImage();
         if (claim.isEmpty() || !pod.getSpec().getVolumes().stream().allMatch(this::canMount)) {
             soon(1_000, 2_000, pod, this::start);
+        } else if (storage.failureOnHost().isPresent()) {
+            events.warn(pod, storage.failureOnHost().get().reason(), "failed for volume data: " + StorageClass.DRIVER_ERROR);
+            waitIn(pod, PodStatuses.waiting("PodInitializing"), this::start);
         } else if (cannotBePulled(image)) {
             report(pod, PodStatuses.waiting("ImagePullBackOff"));
         } else {
@@ -145,6 +183,19 @@ public final class Kubelets {
                                 Names.bootstrap(pod.getMetadata().getLabels().get(Labels.CLUSTER)))
                         : Optional.empty());
         NodeConfig config = NodeConfig.of(pod);
+        Map<String, String> attributes = new HashMap<>();
+        String host = pod.getSpec().getNodeName();
+        if (config.zoned()) {
+            Optional<String> zone = Prepare.zone(host, store.get(ConfigMap.class, Names.zones(pod.getMetadata().getLabels().get(Labels.CLUSTER))));
+            if (zone.isEmpty()) {
+                waitIn(pod, PodStatuses.unprepared("the zone of Kubernetes node " + host + " is not known"), this::start);
+                return;
+            }
+            attributes.put(EsNode.ZONE, zone.get());
+        }
+        if (config.namesHost() && !earlierRevisions.contains(pod.getMetadata().getAnnotations().get(Labels.REVISION))) {
+            attributes.put(EsNode.HOST, host);
+        }
         String version = image.substring(image.lastIndexOf(':') + 1);
         String ip = "10.0." + addresses / 250 + "." + (addresses++ % 250 + 1);
         Optional<String> refusal = config.valid() ? volume.refusal(version) : Optional.of("unknown setting");
@@ -161,7 +212,8 @@ public final class Kubelets {
                 volume,
                 config.drainable(),
                 initialMasters(pod).orElse(prepare.initialMasters()),
-                Optional.of(pod.getMetadata().getUid()));
+                Optional.of(pod.getMetadata().getUid()),
+                attributes);
         Running process = new Running(
                 node,
                 prepare.report(),
@@ -228,17 +280,25 @@ public final class Kubelets {
                 || store.get(ConfigMap.class, volume.getConfigMap().getName()).isPresent();
     }
 
-    private List<Pod> on(String host) {
+    /** The pods on a host. */
+    public List<Pod> on(String host) {
         return store.list(Pod.class).stream()
                 .filter(p -> host.equals(p.getSpec().getNodeName()))
                 .toList();
+    }
+
+    private void waitIn(Pod pod, PodStatus status, Consumer<Pod> retry) {
+        if (!status.equals(pod.getStatus())) {
+            report(pod, status);
+        }
+        soon(5_000, 10_000, pod, retry);
     }
 
     private void report(Pod pod, PodStatus status) {
         store.current(pod).ifPresent(p -> store.update(p, copy -> copy.setStatus(status)));
     }
 
-    private void soon(int first, int last, Pod pod, java.util.function.Consumer<Pod> step) {
+    private void soon(int first, int last, Pod pod, Consumer<Pod> step) {
         clock.after(random.between(first, last), () -> store.current(pod)
                 .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
                 .ifPresent(step));

@@ -12,8 +12,10 @@ import java.util.List;
  * @param roles     node.roles
  * @param drainable whether the node has the attribute that the operator uses for drains
  * @param valid     whether Elasticsearch starts with this file
+ * @param namesHost whether the node has an attribute with the name of its host
+ * @param zoned     whether the node has an attribute with its zone, and allocation awareness for it
  */
-record NodeConfig(List<String> roles, boolean drainable, boolean valid) {
+record NodeConfig(List<String> roles, boolean drainable, boolean valid, boolean namesHost, boolean zoned) {
     /** A setting that Elasticsearch rejects. */
     static final String INVALID_SETTING = "simulated.invalid";
 
@@ -27,7 +29,8 @@ record NodeConfig(List<String> roles, boolean drainable, boolean valid) {
         try {
             List<String> roles =
                     List.of(JSON.readValue(yml.substring(begin, yml.indexOf('\n', begin)), String[].class));
-            return new NodeConfig(roles, yml.contains("node.attr.shardwright_node"), !yml.contains(INVALID_SETTING));
+            return new NodeConfig(roles, yml.contains("node.attr.shardwright_node"), !yml.contains(INVALID_SETTING),
+                    yml.contains("node.attr.k8s_node_name"), yml.contains("allocation.awareness.attributes\": \"zone\""));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("elasticsearch.yml: " + yml, e);
         }

@@ -2,6 +2,7 @@ package dev.shardwright.simulation.kubernetes;
 
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,16 @@ public final class ObjectStore {
         object.getMetadata().setGeneration(1L);
         object.getMetadata().setCreationTimestamp(clock.instant().toString());
         return keep(object);
+    }
+
+    /** Stores an object as backup tools do: with a new UID, and without owners. */
+    public void createFromBackup(HasMetadata exported) {
+        HasMetadata object = ShallowCopy.copy(exported);
+        object.getMetadata().setOwnerReferences(List.of());
+        if (object instanceof StatefulSet set) {
+            set.setStatus(null);
+        }
+        create(object);
     }
 
     /** Changes a copy of an object and stores the copy. */

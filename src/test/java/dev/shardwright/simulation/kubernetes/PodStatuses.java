@@ -20,14 +20,14 @@ public final class PodStatuses {
                                 c.getType().equals("Ready") && c.getStatus().equals("True"));
     }
 
-    static PodStatus unschedulable() {
+    static PodStatus unschedulable(String why) {
         return new PodStatusBuilder()
                 .withPhase("Pending")
                 .addToConditions(new PodConditionBuilder()
                         .withType("PodScheduled")
                         .withStatus("False")
                         .withReason("Unschedulable")
-                        .withMessage("0 nodes are available")
+                        .withMessage("0 nodes are available: " + why)
                         .build())
                 .build();
     }
@@ -41,6 +41,15 @@ public final class PodStatuses {
                         .withNewState()
                         .withNewWaiting("simulated", reason)
                         .endState()
+                        .build())
+                .build();
+    }
+
+    /** The status of a pod whose prepare script fails again and again. */
+    static PodStatus unprepared(String terminationMessage) {
+        return new PodStatusBuilder(waiting("PodInitializing"))
+                .addToInitContainerStatuses(new ContainerStatusBuilder(crashing("", "", terminationMessage).getContainerStatuses().getFirst())
+                        .withName(Names.PREPARE_CONTAINER)
                         .build())
                 .build();
     }

@@ -37,4 +37,9 @@ record Prepare(String report, List<String> initialMasters) {
     private static String report(String data, String offer) {
         return "{\"data\":\"" + data + "\",\"offer\":\"" + offer + "\"}";
     }
+
+    /** The zone that the script finds for a host; empty if it fails. */
+    static Optional<String> zone(String host, Optional<ConfigMap> zones) {
+        return zones.map(ConfigMap::getData).map(data -> data.get(host));
+    }
 }

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -27,10 +28,12 @@ import java.util.Set;
  */
 final class ServerSideApply {
     private final ObjectStore store;
+    private final StorageClass storage;
     private final Map<String, Set<String>> labels = new HashMap<>(); // by UID: keys that the manager set
     private final Map<String, Set<String>> annotations = new HashMap<>();
 
-    ServerSideApply(ObjectStore store) {
+    ServerSideApply(ObjectStore store, StorageClass storage) {
+        this.storage = storage;
         this.store = store;
     }
 
@@ -77,6 +80,24 @@ final class ServerSideApply {
             throw ApiFault.conflict(wanted, "the object has been modified or is another one");
         }
         existing.ifPresent(e -> checkImmutable(e, wanted));
+        if (existing.orElse(null) instanceof PersistentVolumeClaim claim && !sameContent(claim, wanted)) {
+            checkResize(claim, size((PersistentVolumeClaim) wanted));
+        }
+    }
+
+    /** A request can be lowered, but only to more than the capacity. */
+    private void checkResize(PersistentVolumeClaim claim, Quantity wanted) {
+        long capacity = StorageClass.capacity(claim)
+                .map(StorageClass::bytes)
+                .orElseThrow(() -> ApiFault.invalid(claim, "spec is immutable after creation except resources.requests for bound claims"));
+        boolean grows = StorageClass.bytes(wanted) > StorageClass.bytes(size(claim));
+        if (!grows && StorageClass.bytes(wanted) <= capacity) {
+            throw ApiFault.invalid(claim, "field can not be less than status.capacity");
+        }
+        if (grows && storage.growth() == StorageClass.Growth.NOT_EXPANDABLE) {
+            throw ApiFault.of(HttpURLConnection.HTTP_FORBIDDEN, ApiFault.name(claim) + " is forbidden: only dynamically provisioned pvc can be"
+                    + " resized and the storageclass that provisions the pvc must support resize");
+        }
     }
 
     @SuppressWarnings("unchecked") // Objects are stored by class.
@@ -181,11 +202,6 @@ final class ServerSideApply {
                     case ConfigMap o ->
                         Boolean.TRUE.equals(o.getImmutable())
                                 && !Objects.equals(o.getData(), ((ConfigMap) wanted).getData());
-                    case PersistentVolumeClaim o ->
-                        size((PersistentVolumeClaim) wanted) != null
-                                && Quantity.getAmountInBytes(size((PersistentVolumeClaim) wanted))
-                                                .compareTo(Quantity.getAmountInBytes(size(o)))
-                                        < 0;
                     default -> false;
                 };
         if (forbidden) {

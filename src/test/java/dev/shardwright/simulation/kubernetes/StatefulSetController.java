@@ -27,10 +27,12 @@ public final class StatefulSetController {
     private final SeededRandom random;
     private final ObjectStore store;
     private final Deletions deletions;
+    private final StorageClass storage;
     private final Set<String> due = new HashSet<>();
 
     /** Starts to watch the store. */
-    public StatefulSetController(VirtualClock clock, SeededRandom random, ObjectStore store, Deletions deletions) {
+    public StatefulSetController(VirtualClock clock, SeededRandom random, ObjectStore store, Deletions deletions, StorageClass storage) {
+        this.storage = storage;
         this.clock = clock;
         this.random = random;
         this.store = store;
@@ -68,6 +70,8 @@ public final class StatefulSetController {
                 make(set, i);
             } else if (isFailed(pod)) {
                 deletions.delete(pod, false);
+            } else if (pod.getSpec().getNodeName() == null) {
+                makeClaim(set, pod.getMetadata().getName());
             }
         }
         pods.values().stream()
@@ -102,21 +106,7 @@ public final class StatefulSetController {
             clock.after(1_000, () -> soon(set.getMetadata().getName()));
             return;
         }
-        if (claim.isEmpty()) {
-            PersistentVolumeClaim template =
-                    set.getSpec().getVolumeClaimTemplates().getFirst();
-            store.create(new PersistentVolumeClaimBuilder(template)
-                    .withKind("PersistentVolumeClaim")
-                    .editMetadata()
-                    .withNamespace(set.getMetadata().getNamespace())
-                    .withName("data-" + name)
-                    .endMetadata()
-                    .withNewStatus()
-                    .withPhase("Bound")
-                    .withCapacity(template.getSpec().getResources().getRequests())
-                    .endStatus()
-                    .build());
-        }
+        makeClaim(set, name);
         ObjectMeta template = set.getSpec().getTemplate().getMetadata();
         ObjectMeta meta = new ObjectMeta();
         meta.setNamespace(set.getMetadata().getNamespace());
@@ -128,6 +118,26 @@ public final class StatefulSetController {
         pod.setMetadata(meta);
         pod.setSpec(set.getSpec().getTemplate().getSpec());
         store.create(pod);
+    }
+
+    private void makeClaim(StatefulSet set, String pod) {
+        if (store.get(PersistentVolumeClaim.class, "data-" + pod).isPresent()) {
+            return;
+        }
+        PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder(set.getSpec().getVolumeClaimTemplates().getFirst())
+                .withKind("PersistentVolumeClaim")
+                .editMetadata()
+                .withNamespace(set.getMetadata().getNamespace())
+                .withName("data-" + pod)
+                .endMetadata()
+                .withNewStatus()
+                .withPhase("Pending")
+                .endStatus()
+                .build();
+        if (storage.provisions()) {
+            storage.bind(claim);
+        }
+        store.create(claim);
     }
 
     private void report(StatefulSet set, Map<Integer, Pod> pods) {

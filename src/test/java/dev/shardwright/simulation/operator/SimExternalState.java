@@ -6,20 +6,41 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ExternalState;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
-import dev.shardwright.simulation.kubernetes.Hosts;
+import dev.shardwright.cluster.observation.VolumeHost;
+import dev.shardwright.simulation.kubernetes.Infrastructure;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** Provides zones and Elasticsearch facts. Pod creation never fails, and there are no user Secrets. */
-record SimExternalState(Hosts hosts, Supplier<ElasticsearchFacts> facts) implements ExternalState {
+/** Provides zones, hosts, events and Elasticsearch facts. Pod creation never fails, and there are no user Secrets. */
+final class SimExternalState implements ExternalState {
+    private final Infrastructure infrastructure;
+    private final InstantSource clock;
+    private final Supplier<ElasticsearchFacts> facts;
+    private Map<String, VolumeHost> lastHosts = Map.of();
+
+    SimExternalState(Infrastructure infrastructure, InstantSource clock, Supplier<ElasticsearchFacts> facts) {
+        this.infrastructure = infrastructure;
+        this.clock = clock;
+        this.facts = facts;
+    }
+
     @Override
     public Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets) {
         return Map.of();
+    }
+
+    @Override
+    public Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects) {
+        return infrastructure.events().of(objects);
     }
 
     @Override
@@ -29,7 +50,22 @@ record SimExternalState(Hosts hosts, Supplier<ElasticsearchFacts> facts) impleme
 
     @Override
     public Map<String, String> zones(ElasticCluster cluster) {
-        return cluster.getSpec().placement().zoneKey() == null ? Map.of() : hosts.zones();
+        return cluster.getSpec().placement().zoneKey() == null ? Map.of() : infrastructure.hosts().zones();
+    }
+
+    /** Like the real watch, it knows since when a host is gone only from its own successive readings. */
+    @Override
+    public Map<String, VolumeHost> volumeHosts(ElasticCluster cluster, List<PersistentVolumeClaim> claims) {
+        lastHosts = claims.stream().collect(Collectors.toMap(claim -> claim.getMetadata().getUid(), this::read));
+        return lastHosts;
+    }
+
+    private VolumeHost read(PersistentVolumeClaim claim) {
+        Instant since = lastHosts.get(claim.getMetadata().getUid()) instanceof VolumeHost.Gone gone ? gone.since() : clock.instant();
+        return infrastructure.storage().onlyHost(claim)
+                .filter(host -> !infrastructure.hosts().exists(host))
+                .<VolumeHost>map(host -> new VolumeHost.Gone(host, since, clock.instant()))
+                .orElseGet(VolumeHost.Present::new);
     }
 
     @Override

@@ -24,8 +24,8 @@ import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.Violation;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.simulation.elasticsearch.SimApi;
-import dev.shardwright.simulation.kubernetes.Hosts;
 import dev.shardwright.simulation.kubernetes.Informers;
+import dev.shardwright.simulation.kubernetes.Infrastructure;
 import dev.shardwright.simulation.kubernetes.Interruptions;
 import dev.shardwright.simulation.kubernetes.ObjectStore;
 import dev.shardwright.simulation.kubernetes.SimKubernetes;
@@ -71,7 +71,7 @@ public final class SimOperator {
     private final SimKubernetes kubernetes;
     private final Interruptions interruptions;
     private final SimApi elasticsearch;
-    private final Hosts hosts;
+    private final Infrastructure infrastructure;
     private final SimResource resource;
     private final ReconciliationFactory factory;
     private final Consumer<ReconcileResult> listener;
@@ -93,6 +93,7 @@ public final class SimOperator {
         private final Observer observer;
         private final Reconciliation reconcile;
         private ElasticCluster seen = resource.live();
+        private final long started = clock.now();
         private boolean due;
         private int timer;
 
@@ -105,7 +106,7 @@ public final class SimOperator {
                     new ClaimCheck(kubernetes, informers),
                     monitor,
                     ElasticClusterSpec.REGISTRY);
-            observer = new Observer(informers, new SimExternalState(hosts, monitor::facts), expectations);
+            observer = new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations);
             reconcile = factory.make(this::keep, executor);
             informers.lag(lag);
             monitor.hang(hanging);
@@ -127,7 +128,7 @@ public final class SimOperator {
             SimKubernetes kubernetes,
             Interruptions interruptions,
             SimApi elasticsearch,
-            Hosts hosts,
+            Infrastructure infrastructure,
             SimResource resource,
             ReconciliationFactory factory,
             Consumer<ReconcileResult> listener) {
@@ -138,10 +139,16 @@ public final class SimOperator {
         this.kubernetes = kubernetes;
         this.interruptions = interruptions;
         this.elasticsearch = elasticsearch;
-        this.hosts = hosts;
+        this.infrastructure = infrastructure;
         this.resource = resource;
         this.factory = factory;
         this.listener = listener;
+        infrastructure.events().watch(this::wake);
+        infrastructure.hosts().watch(() -> {
+            if (resource.live().getSpec().placement().zoneKey() != null) {
+                wake();
+            }
+        });
     }
 
     /** Starts a process. It has only the state from the API server. */
@@ -182,6 +189,11 @@ public final class SimOperator {
                     l.seen = resource.live();
                     wake();
                 }));
+    }
+
+    /** For how many milliseconds the current process has run; 0 if there is none. */
+    public long uptime() {
+        return process.map(l -> clock.now() - l.started).orElse(0L);
     }
 
     /** The number of reconciles so far. */

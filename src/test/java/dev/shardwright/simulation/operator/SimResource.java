@@ -3,13 +3,20 @@ package dev.shardwright.simulation.operator;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The ElasticCluster as stored in the API server. */
 public final class SimResource {
     public static final String NAMESPACE = "ns";
     public static final String NAME = "es";
 
+    private Map<String, String> annotations = Map.of();
+    private int copies;
     private ElasticCluster live;
 
     public SimResource(ElasticClusterSpec spec) {
@@ -31,6 +38,31 @@ public final class SimResource {
         live = make(live.getMetadata().getGeneration() + 1, spec, null);
     }
 
+    /** A tool creates the resource again. It has another UID and no status. */
+    public void putBack() {
+        copies++;
+        live = make(1, live.getSpec(), null);
+    }
+
+    /** Whether the resource was ever put back. */
+    public boolean isPutBack() {
+        return copies > 0;
+    }
+
+    /** The user replaces the annotations. */
+    public void annotate(Map<String, String> all) {
+        annotations = Map.copyOf(all);
+        live = make(live.getMetadata().getGeneration(), live.getSpec(), live.getStatus());
+    }
+
+    /** The condition of this type, if it has this status. */
+    public Optional<Condition> condition(String type, String status) {
+        return Stream.ofNullable(live.getStatus())
+                .flatMap(s -> s.conditions().stream())
+                .filter(c -> c.getType().equals(type) && c.getStatus().equals(status))
+                .findFirst();
+    }
+
     void report(ElasticClusterStatus status) {
         live = make(live.getMetadata().getGeneration(), live.getSpec(), status);
     }
@@ -41,15 +73,20 @@ public final class SimResource {
                 + status.plan().stream()
                         .map(n -> n.node() + " " + n.intent() + " " + n.state()
                                 + (n.blockedBy() == null ? "" : " (" + n.blockedBy() + ")"))
-                        .toList();
+                        .toList()
+                + status.conditions().stream()
+                        .filter(c -> c.getType().equals("Stalled") && c.getStatus().equals("True"))
+                        .map(c -> ", STALLED " + c.getReason() + ": " + c.getMessage())
+                        .collect(Collectors.joining());
     }
 
-    private static ElasticCluster make(long generation, ElasticClusterSpec spec, ElasticClusterStatus status) {
+    private ElasticCluster make(long generation, ElasticClusterSpec spec, ElasticClusterStatus status) {
         ElasticCluster cluster = new ElasticCluster();
         cluster.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(NAMESPACE)
                 .withName(NAME)
-                .withUid("uid-of-the-resource")
+                .withUid("uid-of-the-resource" + "-again".repeat(copies))
+                .withAnnotations(annotations)
                 .withGeneration(generation)
                 .build());
         cluster.setSpec(spec);

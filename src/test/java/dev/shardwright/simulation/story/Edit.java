@@ -101,7 +101,8 @@ public enum Edit {
         return mistake;
     }
 
-    ElasticClusterSpec of(ElasticClusterSpec spec, SeededRandom random) {
+    /** The spec after this change. */
+    public ElasticClusterSpec of(ElasticClusterSpec spec, SeededRandom random) {
         return change.of(spec, random);
     }
 }

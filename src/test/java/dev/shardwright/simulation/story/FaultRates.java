@@ -24,6 +24,12 @@ public record FaultRates(
         return lag > 1_000;
     }
 
+    /** Like {@link #any}, but only faults of the operator and its requests. */
+    public static FaultRates ofOperator(SeededRandom random) {
+        FaultRates r = any(random);
+        return new FaultRates(r.apiErrors, r.crashes, r.failures, r.gaps, r.hanging, r.lag, 0, 0);
+    }
+
     /** No faults in 40% of the cases, otherwise a random selection of faults. */
     static FaultRates any(SeededRandom random) {
         if (random.percent(40)) {

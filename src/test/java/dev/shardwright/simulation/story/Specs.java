@@ -2,6 +2,7 @@ package dev.shardwright.simulation.story;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.Storage;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Random specs of small clusters with different topologies. */
-final class Specs {
+public final class Specs {
     private static final List<String> VERSIONS = List.of("7.17.29", "8.19.10", "8.19.21");
     private static final List<NodeRole> MASTER = List.of(NodeRole.MASTER);
     private static final List<NodeRole> DATA = List.of(NodeRole.DATA, NodeRole.INGEST);
@@ -22,16 +23,30 @@ final class Specs {
     private Specs() {}
 
     static ElasticClusterSpec any(SeededRandom random) {
-        return with(Specs::pools, random);
+        return with(Specs::pools, random, 20);
+    }
+
+    /** Like {@link #any}, also with pools whose different roles hold the same shards, and more often with zones. */
+    public static ElasticClusterSpec varied(SeededRandom random) {
+        Function<SeededRandom, List<NodePool>> overlapping =
+                r -> List.of(pool("master", r.pick(List.of(1, 3)), MASTER), pool("data", 1, List.of(NodeRole.DATA)), pool("hot", r.between(1, 2), HOT));
+        return with(random.percent(20) ? overlapping : Specs::pools, random, 35);
+    }
+
+    /** A copy in which each pool replaces a lost volume after this time. */
+    public static ElasticClusterSpec replacingLostVolumes(ElasticClusterSpec spec, String after) {
+        return new SpecEditor(spec).pools(spec.nodePools().stream()
+                .map(p -> NodePoolBuilder.builder(p).storage(new Storage(p.storage().size(), null, after)).build())
+                .toList());
     }
 
     /** One to three nodes. */
     static ElasticClusterSpec small(SeededRandom random) {
-        return with(Specs::fewPools, random);
+        return with(Specs::fewPools, random, 20);
     }
 
-    private static ElasticClusterSpec with(Function<SeededRandom, List<NodePool>> pools, SeededRandom random) {
-        Placement placement = random.percent(20) ? new Placement(null, "topology.kubernetes.io/zone") : null;
+    private static ElasticClusterSpec with(Function<SeededRandom, List<NodePool>> pools, SeededRandom random, int zonedPercent) {
+        Placement placement = random.percent(zonedPercent) ? new Placement(null, "topology.kubernetes.io/zone") : null;
         return new ElasticClusterSpec(
                 random.pick(VERSIONS),
                 null,

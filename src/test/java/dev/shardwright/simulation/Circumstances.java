@@ -1,0 +1,34 @@
+package dev.shardwright.simulation;
+
+import java.util.List;
+
+/** What a story knows about the cause of a wait, and the operator must find out. */
+public final class Circumstances {
+    private List<String> causes = List.of();
+    private boolean endsByItself;
+
+    /** From now on, only a person can end a wait. A message names its cause if it has one of these texts. */
+    void needsPerson(String... texts) {
+        causes = List.of(texts);
+    }
+
+    /** From now on, the cluster only waits for something that ends by itself. */
+    void waitsBriefly() {
+        endsByItself = true;
+    }
+
+    /** From now on, nothing is known about waits. */
+    void forget() {
+        causes = List.of();
+        endsByItself = false;
+    }
+
+    /** Whether a message names the cause. If none is known, any text does. */
+    public boolean isNamedIn(String message) {
+        return causes.isEmpty() ? !message.isBlank() : causes.stream().anyMatch(message::contains);
+    }
+
+    public boolean endsByItself() {
+        return endsByItself;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.shardwright.simulation.guarantee;
+
+import dev.shardwright.simulation.Convergence;
+import dev.shardwright.simulation.World;
+import dev.shardwright.simulation.kubernetes.StorageClass;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Guarantee 12: if the cluster is not at its spec and has made no progress for 15 minutes, Stalled is True and names the cause. */
+final class NoSilentWait implements Guarantee {
+    private static final long LONGEST = 900_000;
+    private static final long INTERVAL = 10_000;
+    /** An operator that has just started must first watch the cluster. */
+    private static final long WATCHING = 180_000;
+
+    /** These refusals need a person too, whatever else is wrong. */
+    private static final Set<String> REFUSALS = Set.of("OnlyCopyOfShard", "NoRoomForShards", "DataWouldBeLost");
+
+    private List<Object> state = List.of();
+    private long since;
+    private long due;
+
+    @Override
+    public void always(World world) {
+        long now = world.clock().now();
+        if (now < due) {
+            return;
+        }
+        due = now + INTERVAL;
+        List<Object> current = state(world);
+        if (!current.equals(state)) {
+            state = current;
+            since = now;
+        }
+        if (now - since > LONGEST && world.operator().uptime() > WATCHING && !world.resource().live().getSpec().paused()) {
+            Convergence.fromSpec(world).stream().findFirst().ifPresent(difference -> check(world, difference));
+        }
+    }
+
+    private void check(World world, String difference) {
+        Condition stalled = world.resource()
+                .condition("Stalled", "True")
+                .orElseThrow(() -> broken("no progress for 15 minutes, and Stalled is not True: ", difference));
+        if (!REFUSALS.contains(stalled.getReason()) && !world.circumstances().isNamedIn(stalled.getMessage())) {
+            throw broken("Stalled does not name the cause: ", stalled.getReason(), ": ", stalled.getMessage());
+        }
+    }
+
+    /** Any change of this is progress. */
+    private static List<Object> state(World world) {
+        ObjectMeta resource = world.resource().live().getMetadata();
+        List<Object> state = new ArrayList<>(List.of(resource.getUid(), resource.getGeneration()));
+        state.addAll(world.elasticsearch().liveMembers());
+        world.store().list(Pod.class).forEach(pod -> state.add(pod.getMetadata().getUid() + pod.getSpec().getNodeName()));
+        world.store().list(PersistentVolumeClaim.class).forEach(claim -> state.add(StorageClass.capacity(claim)));
+        world.elasticsearch().routing().shards().forEach(shard -> shard.active().forEach(copy -> state.add(copy.node())));
+        return state;
+    }
+}
