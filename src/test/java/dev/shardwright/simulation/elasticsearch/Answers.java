@@ -4,6 +4,7 @@ import static dev.shardwright.elasticsearch.ShardCopy.State.INITIALIZING;
 import static dev.shardwright.elasticsearch.ShardCopy.State.RELOCATING;
 import static dev.shardwright.elasticsearch.ShardCopy.State.UNASSIGNED;
 
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;

@@ -1,11 +1,11 @@
 package dev.shardwright.simulation.elasticsearch;
 
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
 import dev.shardwright.elasticsearch.ElasticsearchApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.ClusterState;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.Endpoint;

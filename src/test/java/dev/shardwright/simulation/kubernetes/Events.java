@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ExternalState;
+import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.observation.VolumeHost;
