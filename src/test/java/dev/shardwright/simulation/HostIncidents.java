@@ -52,7 +52,7 @@ final class HostIncidents {
         String host = story.usedHost();
         world.hosts().addBeside(host);
         loseForGood(story, host);
-        story.loop.advance(3 * MINUTE);
+        story.loop.advance(4 * MINUTE);
         if (world.elasticsearch().liveMembers().size() < good.totalReplicas()) {
             throw new Violation("PodsStartOnNewHosts", "in the state " + state + " only these run: " + world.elasticsearch().liveMembers());
         }

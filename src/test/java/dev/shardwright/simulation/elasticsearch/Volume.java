@@ -11,6 +11,7 @@ public final class Volume {
     private final int number;
     private long capacity;
     private String marker = "";
+    private Optional<String> zone = Optional.empty();
     private Optional<String> nodeId = Optional.empty();
     private Optional<String> clusterUuid = Optional.empty();
     private Optional<ElasticVersion> version = Optional.empty();
@@ -43,6 +44,15 @@ public final class Volume {
     /** The prepare script writes its marker. */
     public void mark(String text) {
         marker = text;
+    }
+
+    /** The zone that the prepare script stored last. */
+    public Optional<String> zone() {
+        return zone;
+    }
+
+    public void storeZone(String name) {
+        zone = Optional.of(name);
     }
 
     /** Why a version of Elasticsearch does not start on this data; empty when it does. */

@@ -2,14 +2,22 @@ package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;
+import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 
-/** While the cluster is paused, the operator writes nothing, and only removes its own shutdown registrations. */
+/**
+ * While the cluster is paused, the operator only removes its own shutdown registrations, and keeps current what evictions and new hosts
+ * need: the disruption budgets and the zones of the hosts.
+ */
 final class NoWritesWhilePaused implements Guarantee {
     @Override
     public void writes(World world, HasMetadata object) {
-        if (world.resource().live().getSpec().paused() && world.isSpecSeen()) {
+        boolean keptCurrent = world.store().get(object.getClass(), object.getMetadata().getName()).isPresent()
+                && (object instanceof PodDisruptionBudget || object.getMetadata().getName().equals(Names.zones(SimResource.NAME)));
+        if (!keptCurrent && world.resource().live().getSpec().paused() && world.isSpecSeen()) {
             throw broken(
                     object.getKind(), " ", object.getMetadata().getName(), " is written while the cluster is paused");
         }

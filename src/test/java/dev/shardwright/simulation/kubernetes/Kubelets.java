@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -186,9 +187,14 @@ public final class Kubelets {
         Map<String, String> attributes = new HashMap<>();
         String host = pod.getSpec().getNodeName();
         if (config.zoned()) {
-            Optional<String> zone = Prepare.zone(host, store.get(ConfigMap.class, Names.zones(pod.getMetadata().getLabels().get(Labels.CLUSTER))));
+            Duration waited = Duration.between(Instant.parse(pod.getMetadata().getCreationTimestamp()), clock.instant());
+            Optional<ConfigMap> zones = store.get(ConfigMap.class, Names.zones(pod.getMetadata().getLabels().get(Labels.CLUSTER)));
+            Optional<String> zone = Prepare.zone(host, zones, volume, waited);
             if (zone.isEmpty()) {
-                waitIn(pod, PodStatuses.unprepared("the zone of Kubernetes node " + host + " is not known"), this::start);
+                PodStatus status = waited.compareTo(Prepare.WAITS_FOR_ZONE) > 0
+                        ? PodStatuses.unprepared("the zone of Kubernetes node " + host + " is not known")
+                        : PodStatuses.waiting("PodInitializing");
+                waitIn(pod, status, this::start);
                 return;
             }
             attributes.put(EsNode.ZONE, zone.get());

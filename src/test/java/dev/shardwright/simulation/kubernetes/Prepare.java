@@ -3,6 +3,7 @@ package dev.shardwright.simulation.kubernetes;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.simulation.elasticsearch.Volume;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param initialMasters cluster.initial_master_nodes; empty when it is not set
  */
 record Prepare(String report, List<String> initialMasters) {
+    static final Duration WAITS_FOR_ZONE = Duration.ofSeconds(90);
 
     /** Runs the script on a volume. */
     static Prepare run(Volume volume, Optional<ConfigMap> offer) {
@@ -38,8 +40,14 @@ record Prepare(String report, List<String> initialMasters) {
         return "{\"data\":\"" + data + "\",\"offer\":\"" + offer + "\"}";
     }
 
-    /** The zone that the script finds for a host; empty if it fails. */
-    static Optional<String> zone(String host, Optional<ConfigMap> zones) {
-        return zones.map(ConfigMap::getData).map(data -> data.get(host));
+    /**
+     * The zone that the script finds for a host, and stores on the volume. Empty if it has none yet.
+     *
+     * @param waited the time since the script began. After a while, it uses the zone on the volume
+     */
+    static Optional<String> zone(String host, Optional<ConfigMap> zones, Volume volume, Duration waited) {
+        Optional<String> listed = zones.map(ConfigMap::getData).map(data -> data.get(host));
+        listed.ifPresent(volume::storeZone);
+        return listed.or(() -> volume.zone().filter(zone -> waited.compareTo(WAITS_FOR_ZONE) > 0));
     }
 }
