@@ -22,6 +22,8 @@ import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.operator.SimOperator;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
 import java.util.Optional;
 
 /** One Kubernetes cluster, one Elasticsearch cluster, one operator and one user. The seed determines all events. */
@@ -182,6 +184,13 @@ public final class World {
         return elasticsearch.liveMembers().stream()
                 .filter(n -> n.name().equals(name))
                 .findFirst();
+    }
+
+    /** The members that run, and whose pods are not being deleted. */
+    public List<EsNode> stayingMembers() {
+        return elasticsearch.liveMembers().stream()
+                .filter(node -> store.get(Pod.class, node.name()).filter(pod -> pod.getMetadata().getDeletionTimestamp() != null).isEmpty())
+                .toList();
     }
 
     /** The user applies another spec. */

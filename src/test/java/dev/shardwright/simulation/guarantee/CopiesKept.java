@@ -45,7 +45,7 @@ final class CopiesKept implements Guarantee {
                 });
         boolean another = shard.active()
                 .flatMap(c -> c.node().stream())
-                .filter(world.elasticsearch()::isAlive)
+                .filter(world.stayingMembers()::contains)
                 .anyMatch(n -> !takeDown.nodes().contains(n.name()));
         boolean serves =
                 shard.active().anyMatch(c -> c.node().filter(node::equals).isPresent());

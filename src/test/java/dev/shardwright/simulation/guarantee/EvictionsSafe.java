@@ -4,7 +4,6 @@ import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Shard;
 import dev.shardwright.simulation.elasticsearch.Votes;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
 /**
@@ -17,16 +16,12 @@ final class EvictionsSafe implements Guarantee {
     @Override
     public void evicted(World world, String node) {
         world.member(node).ifPresent(member -> {
-            List<EsNode> left = world.elasticsearch().liveMembers().stream()
-                    .filter(other -> !other.equals(member) && stays(world, other))
+            List<EsNode> left = world.stayingMembers().stream()
+                    .filter(other -> !other.equals(member))
                     .toList();
             copies(world, member, left);
             votes(world, member, left);
         });
-    }
-
-    private static boolean stays(World world, EsNode node) {
-        return world.store().get(Pod.class, node.name()).filter(pod -> pod.getMetadata().getDeletionTimestamp() == null).isPresent();
     }
 
     private void copies(World world, EsNode node, List<EsNode> left) {

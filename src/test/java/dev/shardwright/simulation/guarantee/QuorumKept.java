@@ -26,7 +26,7 @@ final class QuorumKept implements Guarantee {
             return;
         }
         Set<String> up =
-                world.elasticsearch().liveMembers().stream().map(EsNode::id).collect(Collectors.toSet());
+                world.stayingMembers().stream().map(EsNode::id).collect(Collectors.toSet());
         Set<String> left = new HashSet<>(up);
         takeDown.nodes().forEach(n -> world.member(n).map(EsNode::id).ifPresent(left::remove));
         if (votes.isMajority(up) && !votes.isMajority(left)) {

@@ -89,7 +89,11 @@ public final class Deletions {
     }
 
     private void mark(HasMetadata object) {
-        store.update(object, o -> o.getMetadata()
-                .setDeletionTimestamp(clock.instant().toString()));
+        // The timestamp of a pod is the end of its grace period.
+        long grace = object instanceof Pod pod && pod.getSpec().getNodeName() != null ? pod.getSpec().getTerminationGracePeriodSeconds() : 0;
+        store.update(object, o -> {
+            o.getMetadata().setDeletionTimestamp(clock.instant().plusSeconds(grace).toString());
+            o.getMetadata().setDeletionGracePeriodSeconds(grace);
+        });
     }
 }

@@ -43,6 +43,7 @@ public final class Kubelets {
     private final StorageClass storage;
     private final Events events;
     private final Set<String> earlierRevisions = new HashSet<>();
+    private final Set<String> inHook = new HashSet<>(); // UIDs of pods
     private int addresses;
 
     private record Running(EsNode node, String report, String ip, Instant since, boolean helperBroken) {
@@ -267,6 +268,28 @@ public final class Kubelets {
         if (host != null && !hosts.isUp(host)) {
             return;
         }
+        String uid = pod.getMetadata().getUid();
+        Running serving = running.get(uid);
+        long delay = serving != null && elasticsearch.isReady(serving.node) ? stopDelay(pod) : 0;
+        if (delay == 0 && !inHook.contains(uid)) {
+            stop(pod);
+        } else if (inHook.add(uid)) {
+            clock.after(delay, () -> {
+                inHook.remove(uid);
+                if (hosts.isUp(host)) {
+                    stop(pod);
+                }
+            });
+        }
+    }
+
+    /** For this number of milliseconds, the preStop hook keeps a node running that has a master. */
+    private static long stopDelay(Pod pod) {
+        String options = pod.getMetadata().getAnnotations().get(Labels.FILE + "stop.options");
+        return 1_000 * Long.parseLong(options, 0, options.indexOf(' '), 10);
+    }
+
+    private void stop(Pod pod) {
         Running process = running.remove(pod.getMetadata().getUid());
         if (process == null) {
             clock.after(random.between(50, 1_000), () -> store.current(pod).ifPresent(store::remove));

@@ -11,6 +11,8 @@ import java.time.Instant;
 
 /** The pod statuses that a kubelet reports. */
 public final class PodStatuses {
+    private static final String NO_IMAGE = "failed to resolve the image: not found";
+
     private PodStatuses() {}
 
     public static boolean isReady(Pod pod) {
@@ -39,7 +41,7 @@ public final class PodStatuses {
                         .withName(Names.CONTAINER)
                         .withRestartCount(0)
                         .withNewState()
-                        .withNewWaiting("simulated", reason)
+                        .withNewWaiting(reason.equals("ImagePullBackOff") ? NO_IMAGE : null, reason)
                         .endState()
                         .build())
                 .build();
@@ -82,7 +84,7 @@ public final class PodStatuses {
                         .withReady(false)
                         .withRestartCount(0)
                         .withNewState()
-                        .withNewWaiting("simulated", "ImagePullBackOff")
+                        .withNewWaiting(NO_IMAGE, "ImagePullBackOff")
                         .endState()
                         .build())
                 .build();

@@ -74,6 +74,7 @@ final class ShallowCopy {
         to.setGeneration(from.getGeneration());
         to.setCreationTimestamp(from.getCreationTimestamp());
         to.setDeletionTimestamp(from.getDeletionTimestamp());
+        to.setDeletionGracePeriodSeconds(from.getDeletionGracePeriodSeconds());
         to.setLabels(from.getLabels() == null ? new HashMap<>() : new HashMap<>(from.getLabels()));
         to.setAnnotations(from.getAnnotations() == null ? new HashMap<>() : new HashMap<>(from.getAnnotations()));
         to.setOwnerReferences(new ArrayList<>(from.getOwnerReferences()));
