@@ -16,15 +16,22 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The scheduler and the kubelets: schedule, prepare, start and stop pods, and report their readiness and crashes. */
 public final class Kubelets {
+    /** The text of the scheduler for a pod that fits on no host. */
+    public static final String NO_HOST = "no simulated host fits";
+
     private final VirtualClock clock;
     private final SeededRandom random;
     private final Trace trace;
@@ -33,6 +40,10 @@ public final class Kubelets {
     private final Volumes volumes;
     private final SimElasticsearch elasticsearch;
     private final Map<String, Running> running = new HashMap<>(); // by UID of the pod
+    private final StorageClass storage;
+    private final Events events;
+    private final Set<String> earlierRevisions = new HashSet<>();
+    private final Set<String> inHook = new HashSet<>(); // UIDs of pods
     private int addresses;
 
     private record Running(EsNode node, String report, String ip, Instant since, boolean helperBroken) {
@@ -50,6 +61,8 @@ public final class Kubelets {
             ObjectStore store,
             Hosts hosts,
             Volumes volumes,
+            StorageClass storage,
+            Events events,
             SimElasticsearch elasticsearch) {
         this.clock = clock;
         this.random = random;
@@ -57,6 +70,8 @@ public final class Kubelets {
         this.store = store;
         this.hosts = hosts;
         this.volumes = volumes;
+        this.storage = storage;
+        this.events = events;
         this.elasticsearch = elasticsearch;
         store.watch(this::changed);
         elasticsearch.onReadiness(this::readiness);
@@ -76,10 +91,29 @@ public final class Kubelets {
         }
     }
 
+    /** The pod template of this revision is that of an earlier operator: its nodes do not name their hosts. */
+    public void isOfEarlierOperator(String revision) {
+        earlierRevisions.add(revision);
+    }
+
+    /** Deletes the Node object of a host that does not run. The garbage collector removes its pods a minute later. */
+    public void deleteNode(String host) {
+        trace.log("kubernetes", "NODE DELETED ", host);
+        hosts.delete(host);
+        clock.after(60_000, () -> {
+            if (!hosts.exists(host)) {
+                on(host).forEach(store::remove);
+            }
+        });
+    }
+
     /** A failed host recovers: its terminating pods are removed, and its other pods start again. */
     public void bringBack(String host) {
         trace.log("kubernetes", "host back ", host);
         hosts.setUp(host, true);
+        if (!hosts.exists(host)) {
+            hosts.register(host);
+        }
         for (Pod pod : on(host)) {
             if (pod.getMetadata().getDeletionTimestamp() != null) {
                 store.remove(pod);
@@ -103,12 +137,15 @@ public final class Kubelets {
     }
 
     private void schedule(Pod pod) {
-        Optional<String> host = hosts.place(pod, store.list(Pod.class), random);
+        Optional<PersistentVolumeClaim> claim = store.get(PersistentVolumeClaim.class, Names.claim(pod.getMetadata().getName()))
+                .filter(c -> StorageClass.capacity(c).isPresent());
+        Optional<String> host =
+                claim.flatMap(c -> hosts.place(pod, store.list(Pod.class), random, h -> storage.reaches(c, h, hosts)));
         if (host.isEmpty()) {
-            report(pod, PodStatuses.unschedulable());
-            soon(5_000, 10_000, pod, this::schedule);
+            waitIn(pod, PodStatuses.unschedulable(claim.isEmpty() ? "pod has unbound immediate PersistentVolumeClaims" : NO_HOST), this::schedule);
             return;
         }
+        storage.usedOn(claim.orElseThrow(), host.get(), hosts);
         Pod placed = store.update(
                 pod,
                 p -> p.setSpec(
@@ -126,6 +163,9 @@ public final class Kubelets {
         String image = pod.getSpec().getContainers().getFirst().getImage();
         if (claim.isEmpty() || !pod.getSpec().getVolumes().stream().allMatch(this::canMount)) {
             soon(1_000, 2_000, pod, this::start);
+        } else if (storage.failureOnHost().isPresent()) {
+            events.warn(pod, storage.failureOnHost().get().reason(), "failed for volume data: " + StorageClass.DRIVER_ERROR);
+            waitIn(pod, PodStatuses.waiting("PodInitializing"), this::start);
         } else if (cannotBePulled(image)) {
             report(pod, PodStatuses.waiting("ImagePullBackOff"));
         } else {
@@ -145,6 +185,24 @@ public final class Kubelets {
                                 Names.bootstrap(pod.getMetadata().getLabels().get(Labels.CLUSTER)))
                         : Optional.empty());
         NodeConfig config = NodeConfig.of(pod);
+        Map<String, String> attributes = new HashMap<>();
+        String host = pod.getSpec().getNodeName();
+        if (config.zoned()) {
+            Duration waited = Duration.between(Instant.parse(pod.getMetadata().getCreationTimestamp()), clock.instant());
+            Optional<ConfigMap> zones = store.get(ConfigMap.class, Names.zones(pod.getMetadata().getLabels().get(Labels.CLUSTER)));
+            Optional<String> zone = Prepare.zone(host, zones, volume, waited);
+            if (zone.isEmpty()) {
+                PodStatus status = waited.compareTo(Prepare.WAITS_FOR_ZONE) > 0
+                        ? PodStatuses.unprepared("the zone of Kubernetes node " + host + " is not known")
+                        : PodStatuses.waiting("PodInitializing");
+                waitIn(pod, status, this::start);
+                return;
+            }
+            attributes.put(EsNode.ZONE, zone.get());
+        }
+        if (config.namesHost() && !earlierRevisions.contains(pod.getMetadata().getAnnotations().get(Labels.REVISION))) {
+            attributes.put(EsNode.HOST, host);
+        }
         String version = image.substring(image.lastIndexOf(':') + 1);
         String ip = "10.0." + addresses / 250 + "." + (addresses++ % 250 + 1);
         Optional<String> refusal = config.valid() ? volume.refusal(version) : Optional.of("unknown setting");
@@ -161,7 +219,8 @@ public final class Kubelets {
                 volume,
                 config.drainable(),
                 initialMasters(pod).orElse(prepare.initialMasters()),
-                Optional.of(pod.getMetadata().getUid()));
+                Optional.of(pod.getMetadata().getUid()),
+                attributes);
         Running process = new Running(
                 node,
                 prepare.report(),
@@ -209,6 +268,28 @@ public final class Kubelets {
         if (host != null && !hosts.isUp(host)) {
             return;
         }
+        String uid = pod.getMetadata().getUid();
+        Running serving = running.get(uid);
+        long delay = serving != null && elasticsearch.isReady(serving.node) ? stopDelay(pod) : 0;
+        if (delay == 0 && !inHook.contains(uid)) {
+            stop(pod);
+        } else if (inHook.add(uid)) {
+            clock.after(delay, () -> {
+                inHook.remove(uid);
+                if (hosts.isUp(host)) {
+                    stop(pod);
+                }
+            });
+        }
+    }
+
+    /** For this number of milliseconds, the preStop hook keeps a node running that has a master. */
+    private static long stopDelay(Pod pod) {
+        String options = pod.getMetadata().getAnnotations().get(Labels.FILE + "stop.options");
+        return 1_000 * Long.parseLong(options, 0, options.indexOf(' '), 10);
+    }
+
+    private void stop(Pod pod) {
         Running process = running.remove(pod.getMetadata().getUid());
         if (process == null) {
             clock.after(random.between(50, 1_000), () -> store.current(pod).ifPresent(store::remove));
@@ -228,17 +309,25 @@ public final class Kubelets {
                 || store.get(ConfigMap.class, volume.getConfigMap().getName()).isPresent();
     }
 
-    private List<Pod> on(String host) {
+    /** The pods on a host. */
+    public List<Pod> on(String host) {
         return store.list(Pod.class).stream()
                 .filter(p -> host.equals(p.getSpec().getNodeName()))
                 .toList();
+    }
+
+    private void waitIn(Pod pod, PodStatus status, Consumer<Pod> retry) {
+        if (!status.equals(pod.getStatus())) {
+            report(pod, status);
+        }
+        soon(5_000, 10_000, pod, retry);
     }
 
     private void report(Pod pod, PodStatus status) {
         store.current(pod).ifPresent(p -> store.update(p, copy -> copy.setStatus(status)));
     }
 
-    private void soon(int first, int last, Pod pod, java.util.function.Consumer<Pod> step) {
+    private void soon(int first, int last, Pod pod, Consumer<Pod> step) {
         clock.after(random.between(first, last), () -> store.current(pod)
                 .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
                 .ifPresent(step));

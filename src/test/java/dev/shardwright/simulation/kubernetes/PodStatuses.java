@@ -11,6 +11,8 @@ import java.time.Instant;
 
 /** The pod statuses that a kubelet reports. */
 public final class PodStatuses {
+    private static final String NO_IMAGE = "failed to resolve the image: not found";
+
     private PodStatuses() {}
 
     public static boolean isReady(Pod pod) {
@@ -20,14 +22,14 @@ public final class PodStatuses {
                                 c.getType().equals("Ready") && c.getStatus().equals("True"));
     }
 
-    static PodStatus unschedulable() {
+    static PodStatus unschedulable(String why) {
         return new PodStatusBuilder()
                 .withPhase("Pending")
                 .addToConditions(new PodConditionBuilder()
                         .withType("PodScheduled")
                         .withStatus("False")
                         .withReason("Unschedulable")
-                        .withMessage("0 nodes are available")
+                        .withMessage("0 nodes are available: " + why)
                         .build())
                 .build();
     }
@@ -39,8 +41,17 @@ public final class PodStatuses {
                         .withName(Names.CONTAINER)
                         .withRestartCount(0)
                         .withNewState()
-                        .withNewWaiting("simulated", reason)
+                        .withNewWaiting(reason.equals("ImagePullBackOff") ? NO_IMAGE : null, reason)
                         .endState()
+                        .build())
+                .build();
+    }
+
+    /** The status of a pod whose prepare script fails again and again. */
+    static PodStatus unprepared(String terminationMessage) {
+        return new PodStatusBuilder(waiting("PodInitializing"))
+                .addToInitContainerStatuses(new ContainerStatusBuilder(crashing("", "", terminationMessage).getContainerStatuses().getFirst())
+                        .withName(Names.PREPARE_CONTAINER)
                         .build())
                 .build();
     }
@@ -73,7 +84,7 @@ public final class PodStatuses {
                         .withReady(false)
                         .withRestartCount(0)
                         .withNewState()
-                        .withNewWaiting("simulated", "ImagePullBackOff")
+                        .withNewWaiting(NO_IMAGE, "ImagePullBackOff")
                         .endState()
                         .build())
                 .build();
