@@ -29,7 +29,8 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal) 
      * @throws FailedException if the repository cannot be read
      */
     Optional<String> read(Optional<String> known) {
-        if (known.filter(this::canRead).isPresent()) {
+        // The client sends no name that could be a pattern, such as -a.
+        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0))).filter(this::canRead).isPresent()) {
             return known;
         }
         Optional<String> newest = list().stream()
