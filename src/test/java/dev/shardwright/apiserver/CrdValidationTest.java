@@ -85,6 +85,7 @@ class CrdValidationTest {
                           resources: {requests: {cpu: 0.5, memory: 2Gi}, limits: {cpu: 1, memory: 2147483648}}
                           storage: {size: 1Gi}
                         """),
+                new Create("heap as in -Xmx", pool("heap: 1g, storage: {size: 1Gi}")),
                 new Create("heap below the memory that is the default", """
                         nodePools:
                         - {name: all, replicas: 1, roles: [master, data], heap: 1500Mi, storage: {size: 1Gi}}

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.resources.ChildObject;
 import dev.shardwright.cluster.resources.ChildObjects;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -14,10 +15,13 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -197,6 +201,21 @@ class ManifestsTest {
                     .as("other series do not get the label")
                     .matches(endpoint.at("/metricRelabelings/0/regex").asText());
         });
+    }
+
+    @Test
+    void thePolicyForServiceMeshesSelectsThePodsOfACluster() throws IOException {
+        String example = Pattern.compile("(?s)```yaml\n(apiVersion: networking.*?)```")
+                .matcher(Files.readString(Path.of("docs/platforms.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        NetworkPolicy policy = server.client()
+                .resource(Serialization.unmarshal(example, NetworkPolicy.class))
+                .inNamespace(server.newNamespace())
+                .create();
+        assertThat(policy.getSpec().getPodSelector().getMatchLabels()).isEqualTo(Labels.selector("search"));
     }
 
     /** The commands of docs/security.md. */
