@@ -229,10 +229,10 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
         String all = "/_component_template?master_timeout=3s";
         String filtered = all + "&filter_path=component_templates.name,component_templates.component_template._meta";
         return Outcome.then(
-                ask(Kind.TABLE, Request.get(filtered, MarkJson.class, MarkJson::marks)),
+                client.ask(Request.get(filtered, MarkJson.class, MarkJson::marks).as(Kind.TABLE).refusable()),
                 marks -> marks.isPresent()
                         ? Reply.answer(new Outcome.Accepted<>(marks.get()))
-                        : ask(Kind.TABLE, Request.get(all, MarkJson.class, MarkJson::required)));
+                        : client.ask(Request.get(all, MarkJson.class, MarkJson::required).as(Kind.TABLE).refusable()));
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class Origin {
         return Labels.annotation(resource, ANNOTATION)
                 .filter(value -> value.startsWith(prefix))
                 .map(value -> value.substring(prefix.length()))
-                .filter(uid -> uid.matches("[\\w-]{8,64}") || uid.equals(resource.getMetadata().getUid()));
+                .filter(uid -> uid.matches("[\\w-]+"));
     }
 
     /** The UID of the resource for which the work was started, or will be started. */

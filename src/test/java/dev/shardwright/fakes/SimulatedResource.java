@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -139,6 +140,17 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
         FromOldBackup,
         /** With only its name and spec. */
         FromGit
+    }
+
+    /** The same in a random way. The operator then meets faults, and has ten minutes. */
+    public final void putBackAtRandom(BooleanSupplier workflow) {
+        putBack(PutBack.values()[operator.random.nextInt(PutBack.values().length)]);
+        resource.getMetadata().setDeletionTimestamp(null);
+        operator.disturb(operator.random.nextDouble() * 0.2);
+        stopAfter(600);
+        while (!instant().isAfter(end) && !(operator.isAlive() && workflow.getAsBoolean())) {
+            clock.advance(Duration.ofSeconds(1));
+        }
     }
 
     /** Creates the resource again without status, UID and owners. No finalizer runs. */

@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.reconcile.FinishedWorkflow;

@@ -193,7 +193,18 @@ final class SnapshotStory extends SnapshotWorld {
                 .as("writes while nothing happens: %s %s", status(), simulatedRepository.resource.getStatus())
                 .isLessThanOrEqualTo(3);
         assertThat(operator.requests).as("no hot loop").isLessThan(3_000);
-        return succeeded().getReason();
+        String reason = succeeded().getReason();
+        checkPutBack();
+        return reason;
+    }
+
+    /** The Snapshot is created again with its counts. It takes no second snapshot. */
+    private void checkPutBack() {
+        if (succeeded().getStatus().equals("True")) {
+            kubernetes.objects.values().forEach(map -> map.getMetadata().setOwnerReferences(List.of()));
+            putBackAtRandom(this::run);
+            assertThat(cluster.snapshots).as("after it was put back").containsOnlyKeys(NAME);
+        }
     }
 
     private void runUntil(Duration time) {

@@ -98,6 +98,6 @@ final class ControlledMigration extends MigrationWorld {
     @Override
     protected void afterWrite(Migration before) {
         super.afterWrite(before);
-        reached |= phase() == last;
+        reached |= last != null && phase() == last;
     }
 }

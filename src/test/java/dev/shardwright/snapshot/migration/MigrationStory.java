@@ -62,6 +62,7 @@ final class MigrationStory extends MigrationWorld {
 
     private Optional<MigrationStatus> settled = Optional.empty();
     private int changesAtEnd;
+    private boolean isPutBack;
 
     MigrationStory(long seed) {
         super(seed);
@@ -114,7 +115,32 @@ final class MigrationStory extends MigrationWorld {
             }
         }
         checkEndState();
+        if (violations.isEmpty() && phase() == Phase.Switched && move() != Cutover.Move.RollBack) {
+            checkPutBack();
+        }
         return violations;
+    }
+
+    private Cutover.Move move() {
+        return MigrationWorkflow.move(resource);
+    }
+
+    /** A Migration that has switched is created again, with or without the data of its target. It changes nothing. */
+    private void checkPutBack() {
+        isPutBack = true;
+        trace("the Migration is put back");
+        if (random.nextBoolean()) {
+            target.indices.clear();
+        }
+        children.snapshots.clear();
+        children.restores.clear();
+        source.changes.clear();
+        boolean usedTarget = pointsToTarget();
+        putBackAtRandom(this::migrate);
+        if (move() != Cutover.Move.RollBack
+                && (!children.restores.isEmpty() || !source.changes.isEmpty() || usedTarget != pointsToTarget())) {
+            violations.add("the Migration was put back, and has changed something");
+        }
     }
 
     /** The end of the story: some time after the Migration has finished and after the last user decision. */
@@ -219,7 +245,7 @@ final class MigrationStory extends MigrationWorld {
 
     @Override
     public void check() {
-        if (stopped || !instant().isBefore(until())) {
+        if (!isPutBack && (stopped || !instant().isBefore(until()))) {
             throw new StoppedException();
         }
         super.check();
@@ -251,6 +277,9 @@ final class MigrationStory extends MigrationWorld {
     @Override
     protected void afterWrite(Migration old) {
         super.afterWrite(old);
+        if (isPutBack) {
+            return;
+        }
         MigrationStatus status = resource.getStatus();
         Optional<MigrationStatus> before = Optional.ofNullable(old.getStatus());
         List<String> blocked = before.map(MigrationStatus::blockedIndices).orElse(List.of());
@@ -303,7 +332,7 @@ final class MigrationStory extends MigrationWorld {
     // ---- user actions and faults
 
     private void deleteMigration() {
-        if (gone || isDeleted()) {
+        if (gone || isPutBack || isDeleted()) {
             return;
         }
         if (random.nextBoolean()) {
@@ -343,6 +372,9 @@ final class MigrationStory extends MigrationWorld {
 
     /** Forces the deletion. If the Migration still exists by now, its status must ask for a user action. */
     private void checkAndForceDeletion() {
+        if (isPutBack) {
+            return;
+        }
         Optional<Condition> why = Conditions.find(resource.getStatus().conditions(), "SourceWritable")
                 .filter(c -> c.getStatus().equals("False"))
                 .filter(c -> c.getReason().equals("ServiceUnclear")
@@ -612,6 +644,9 @@ final class MigrationStory extends MigrationWorld {
 
     /** The outcome of the story, in one word. */
     String outcome() {
+        if (isPutBack) {
+            return gone ? "Deleted" : "Switched";
+        }
         return gone
                 ? "Deleted"
                 : Conditions.find(resource.getStatus().conditions(), "Succeeded")

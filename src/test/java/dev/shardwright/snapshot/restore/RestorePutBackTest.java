@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
 import java.time.Duration;
@@ -21,8 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A Restore that is created again without its status. */
 class RestorePutBackTest {
-    /** More than a Restore of two indices sends. */
-    private static final int REQUESTS = 110;
+    
 
     private static RestoreWorld world(long seed, String... more) {
         RestoreWorld world = new RestoreWorld(
@@ -156,10 +156,11 @@ class RestorePutBackTest {
     @EnumSource(PutBack.class)
     void restoresAtMostOnceAndLeavesNoTemporaryChange(PutBack how) {
         Set<String> results = new TreeSet<>();
-        for (int request = 1; request < REQUESTS; request++) {
+        boolean wasFinished = false;
+        for (int request = 1; !wasFinished; request++) {
             RestoreWorld world = world(request);
             world.operator.stopAfterRequests(request);
-            world.restore();
+            wasFinished = world.restore();
             
             world.operator.disturb(0.1);
             results.add(again(world, how));

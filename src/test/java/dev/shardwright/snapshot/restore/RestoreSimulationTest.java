@@ -48,4 +48,14 @@ class RestoreSimulationTest {
                             "Deleted");
         }
     }
+
+    @Test
+    void restoreThatIsPutBackRepeatsNothing() {
+        for (long seed = SEED; seed < SEED + RUNS; seed++) {
+            RestoreStory story = new RestoreStory(seed);
+            assertThat(story.simulatePutBack())
+                    .as("-Drestore.seed=%d -Drestore.runs=1%n%s", seed, String.join("\n", story.trace()))
+                    .isEmpty();
+        }
+    }
 }

@@ -68,6 +68,11 @@ final class RestoreStory extends RestoreWorld {
     private int changesAtEnd = -1;
     private RestoreStatus ended;
 
+    /** When the resource is lost without its finalizer, if the story has not ended before. */
+    private Instant lostAt = Instant.MAX;
+
+    private boolean isPutBack;
+
     RestoreStory(long seed) {
         super(new CheckedCluster(), seed);
         random = operator.random;
@@ -79,6 +84,12 @@ final class RestoreStory extends RestoreWorld {
 
     /** Runs the story and returns the violations of guarantees. */
     List<String> simulate() {
+        play();
+        checkEndState();
+        return cluster.violations;
+    }
+
+    private void play() {
         if (random.nextInt(3) > 0) {
             operator.faults = random.nextDouble() * 0.3;
         }
@@ -99,14 +110,22 @@ final class RestoreStory extends RestoreWorld {
             clusterLookup = isClusterGone ? clusterLookup : FOUND;
             trace("faults end");
         });
-        while (instant().isBefore(until()) && !gone) {
+        while (!isOver() && !gone) {
             if (operator.isAlive() && due) {
                 reconcile();
             } else {
                 clock.next(Long.MAX_VALUE);
             }
         }
-        checkEndState();
+    }
+
+    /** Runs the story until a random moment, creates the Restore again, and returns the violations of guarantees. */
+    List<String> simulatePutBack() {
+        lostAt = VirtualClock.START.plusMillis(random.nextInt(60_000));
+        play();
+        trace("the Restore is put back");
+        isPutBack = true;
+        putBackAtRandom(this::restore);
         return cluster.violations;
     }
 
@@ -115,6 +134,10 @@ final class RestoreStory extends RestoreWorld {
         return ended == null
                 ? VirtualClock.START.plus(END)
                 : Instant.parse(ended.finishedAt()).plus(Duration.ofSeconds(90));
+    }
+
+    private boolean isOver() {
+        return !instant().isBefore(until()) || instant().isAfter(lostAt);
     }
 
     List<String> trace() {
@@ -194,7 +217,7 @@ final class RestoreStory extends RestoreWorld {
 
     @Override
     public void check() {
-        if (stopped || !instant().isBefore(until())) {
+        if (!isPutBack && (stopped || isOver())) {
             throw new StoppedException();
         }
         super.check();
@@ -216,6 +239,9 @@ final class RestoreStory extends RestoreWorld {
     protected void afterWrite(Restore before) {
         RestoreStatus status = resource.getStatus();
         RestoreRecord.of(status).ifPresent(this::recorded);
+        if (isPutBack) {
+            return;
+        }
         String reason = status.conditions().getFirst().getReason();
         pending |= reason.equals("DeletionPending");
         if (ended != null && !status.equals(ended)) {
@@ -245,6 +271,9 @@ final class RestoreStory extends RestoreWorld {
     // ---- user actions and faults
 
     private void deleteRestore() {
+        if (isPutBack) {
+            return;
+        }
         trace("the Restore is deleted");
         silent = random.nextInt(3) == 0;
         operator.faults = silent ? 1 : 0;
@@ -265,6 +294,9 @@ final class RestoreStory extends RestoreWorld {
 
     /** Checks that the Restore reported its wait. Then the cluster answers again, or a user forces the deletion. */
     private void endOutage() {
+        if (isPutBack) {
+            return;
+        }
         if (!gone && !pending) {
             cluster.violations.add("the deletion waits and does not report why");
         }
@@ -283,7 +315,7 @@ final class RestoreStory extends RestoreWorld {
     /** Checks that the deletion ends within 30 seconds. An operator kill restarts this period. */
     private void checkDeletedSoon(int kills) {
         clock.after(Duration.ofSeconds(30), () -> {
-            if (!gone && operator.isAlive() && kills == operator.kills()) {
+            if (!gone && !isPutBack && operator.isAlive() && kills == operator.kills()) {
                 cluster.violations.add("the deleted Restore still exists after 30 seconds");
             } else if (!gone) {
                 checkDeletedSoon(operator.kills());

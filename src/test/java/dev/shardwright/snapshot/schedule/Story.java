@@ -21,6 +21,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
@@ -178,6 +179,7 @@ final class Story extends ScheduleWorld {
             }
             case 4 -> {
                 scene.schedule.setStatus(null);
+                scene.snapshots.stream().filter(this::isGood).forEach(Story::putBack);
                 // Only the status records the time of a deleted Snapshot.
                 made.keySet().removeIf(name -> !exists(name));
                 settledRuns.clear();
@@ -197,6 +199,12 @@ final class Story extends ScheduleWorld {
                 scene.repository("clusterRef: {name: es}\nfs: {location: /backups}\n", random(2) ? "True" : "False");
             default -> {}
         }
+    }
+
+    /** The Snapshot is now a copy that has found its snapshot again. */
+    private static void putBack(Snapshot snapshot) {
+        snapshot.getMetadata().getAnnotations().putAll(Origin.annotation(snapshot));
+        snapshot.getMetadata().setUid(snapshot.getMetadata().getUid() + "-again");
     }
 
     /** Lets random Snapshots and Restores start or finish. */
