@@ -20,13 +20,14 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "the spec has a value that is not valid: a setting in `config` that the operator sets itself, a heap"
-                    + " above the memory limit, a downgrade, an invalid user or role. The message names the field",
+                    + " above the memory limit, a downgrade, a smaller `storage.size`, an invalid user or role. The message names the field",
             "correct it"),
     NotAllowed(
             Stalled,
             "True",
             "the operator has no permission to read Kubernetes nodes, which `placement.zoneKey` needs, or the label"
-                    + " is not allowed: see [zones](pods.md#hosts-zones-memory)",
+                    + " is not allowed: see [zones](pods.md#hosts-zones-memory). Or `storage.replaceLostVolumeAfter` is set, and"
+                    + " `deploy/lost-volumes` is not installed: see [hosts](hosts.md)",
             "the message says how to grant the permission, or which labels are allowed"),
     SecretMissing(
             Stalled,
@@ -76,8 +77,39 @@ public enum ConditionReason implements Reason {
     NodesUnschedulable(
             Stalled,
             "True",
-            "a pod could not be scheduled for 30 s",
+            "a pod could not be scheduled for ten minutes. Before that, an autoscaler may still add a host",
             "check capacity, taints, `placement.spread: Required` with too few hosts, and volumes on a lost host"),
+    VolumeUnavailable(
+            Stalled,
+            "True",
+            "the volume of a node could not be created, attached or mounted for ten minutes; the message quotes the events",
+            "see [volumes that are not available](runbooks/NodesMissing.md#what-to-do)"),
+    VolumeResizeFailed(
+            Stalled,
+            "True",
+            "the storage driver cannot enlarge a volume to `storage.size`; the message quotes it",
+            "correct the cause, or [take the size back](operations.md#volumes-that-do-not-grow)"),
+    PodsNotTerminating(
+            Stalled,
+            "True",
+            "a pod still exists five minutes after its grace period, usually because its host is unreachable",
+            "start the host again. If it is certain that it is off, delete its Node or give it the taint `node.kubernetes.io/out-of-service`"),
+    ShardsNotAllocated(
+            Stalled,
+            "True",
+            "the cluster is red or a change waits for shards, and Elasticsearch does not allocate them: because of a setting, a filter,"
+                    + " a disk watermark, too many failures, or because no copy is left",
+            "the message names the setting, or quotes the allocation explanation. See [ShardsStuck](runbooks/ShardsStuck.md)"),
+    WritesBlocked(
+            Stalled,
+            "True",
+            "Elasticsearch refuses writes: a disk has exceeded the flood-stage watermark, or a setting makes the cluster read-only",
+            "[free or add disk space](runbooks/DiskFull.md), or remove the setting that the message names"),
+    NoProgress(
+            Stalled,
+            "True",
+            "the cluster does not match its spec or does not answer, and has made no [progress](operations.md#when-a-wait-becomes-stalled) for 14 minutes",
+            "the message says what it waits for"),
     NodesNotReady(
             Stalled,
             "True",
@@ -109,7 +141,8 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "somebody deleted the volume claim of a running node, and no other node has all of its data. When the pod stops,"
-                    + " Kubernetes deletes the volume",
+                    + " Kubernetes deletes the volume. Or a volume [must be replaced](hosts.md), and it has the only copy of a"
+                    + " shard or belongs to the only master node",
             "act now, and do not stop the pod: see [deleted volume claims](operations.md#deleted-volume-claims)"),
     KeptVolumesWithoutMaster(
             Stalled,
@@ -145,6 +178,16 @@ public enum ConditionReason implements Reason {
             "False",
             "before the first node is upgraded, the operator checks whether the cluster can run the new version",
             "wait a few seconds"),
+    PodsPending(
+            Stalled,
+            "False",
+            "pods wait for a host, a volume or an image, or terminate late. This often ends by itself, for example when an autoscaler adds a host",
+            "see the message. After at most ten minutes, `Stalled` is True"),
+    ActionRecommended(
+            Stalled,
+            "False",
+            "nothing blocks the operator, but something needs attention: a certificate, disk space, or replicas that Elasticsearch does not allocate",
+            "see the message"),
     NoActionNeeded(Stalled, "False", "there is no problem, or the operator is working on it", "no action needed"),
 
     AllNodesReady(

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.elasticsearch;
 
+import dev.shardwright.elasticsearch.AllocationExplanation;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.ClusterSettings;
 import dev.shardwright.elasticsearch.ClusterView;
@@ -159,6 +160,20 @@ public final class SimApi implements ElasticsearchApi {
                         ClusterSettings.DRAIN_KEY,
                         String.join(",", nodeNames.stream().sorted().toList()));
             }
+            return true;
+        });
+    }
+
+    @Override
+    public Reply<AllocationExplanation> explain(ShardCopy copy) {
+        Optional<AllocationExplanation> explanation = answers.explain(copy);
+        return explanation.isPresent() ? ask(explanation::get) : new Reply.Failure<>(FailureKind.UNEXPECTED, "no such copy");
+    }
+
+    @Override
+    public Reply<Done> setAwareness(List<String> attributes) {
+        return change("awareness " + attributes, () -> {
+            cluster.routing().allocation().setTransientAwareness(attributes);
             return true;
         });
     }
