@@ -183,7 +183,7 @@ class MovingPodsTest {
     void zonesStayIfTheyCannotBeReadOrAreThoseOfAnotherKey() {
         zones.put("host", "z1");
         act(three().with(ZONES).with("paused: true"));
-        act(three().behind("data").wantsWith(ZONES).with("paused: true").zone("es-data-0", "z2"));
+        act(three().behind("master").behind("data").wantsWith(ZONES).with("paused: true").zone("es-data-0", "z2"));
         assertThat(zones).isEqualTo(Map.of("host", "z1"));
     }
 
