@@ -149,9 +149,9 @@ public record MasterMajority(boolean certain, String message) {
                         .append(". To use them, give the pools in spec.nodePools their earlier names and replicas");
             }
             if (!empty.isEmpty()) {
-                text.append(". New or empty, without the cluster state: ")
+                text.append(". New, without the cluster state: ")
                         .append(list(empty))
-                        .append(". If you have copies of the lost volumes, delete this resource (its claims are kept),"
+                        .append(". Their pods found them empty. If you have copies of the lost volumes, delete this resource (its claims are kept),"
                                 + " replace the new volumes by the copies, and apply the resource again");
             }
             return text.append(". If the volumes are permanently lost, delete this resource and its volume claims,"
