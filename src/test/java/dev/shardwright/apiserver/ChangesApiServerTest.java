@@ -161,6 +161,21 @@ class ChangesApiServerTest extends OperatorTest {
     }
 
     @Test
+    void markThatABackupToolHasRestoredIsRemoved() {
+        String mark = "shardwright.dev/found-empty";
+        create("es", SMALL);
+        patiently().until(() -> statefulSet("es-data") != null);
+        boundClaim("data", 0);
+        edit(claim("data", 0), c -> new PersistentVolumeClaimBuilder(c)
+                .editMetadata()
+                .addToAnnotations(mark, "true")
+                .endMetadata()
+                .build());
+        patiently().untilAsserted(() -> assertThat(Labels.annotation(claim("data", 0), mark)).isEmpty());
+        settle();
+    }
+
+    @Test
     void eventsOfAPodAreQuoted() {
         create("es", SMALL);
         patiently().until(() -> statefulSet("es-data") != null);

@@ -171,8 +171,15 @@ public final class KubernetesActions {
 
     private List<ApplyFailure> updateClaim(PersistentVolumeClaim before, PersistentVolumeClaim desired) {
         try {
-            caches.remember(PersistentVolumeClaim.class, api.apply(desired), Optional.of(before));
-            return List.of();
+            PersistentVolumeClaim applied = api.apply(desired);
+            caches.remember(PersistentVolumeClaim.class, applied, Optional.of(before));
+            // An apply removes only the operator's own fields. Those of a restored claim belong to the backup tool.
+            Map<String, String> left = new HashMap<>();
+            KubernetesAction.UpdateClaim.ANNOTATIONS.stream()
+                    .filter(key -> Labels.annotation(applied, key).isPresent()
+                            && Labels.annotation(desired, key).isEmpty())
+                    .forEach(key -> left.put(key, null));
+            return left.isEmpty() ? List.of() : patch(applied, Map.of(), left);
         } catch (KubernetesClientException e) {
             ApplyFailure failure = ApiErrors.failure(Names.withKind(before), e);
             boolean resizes = !VolumeClaims.requested(desired).equals(VolumeClaims.requested(before));

@@ -1,10 +1,12 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.SpecMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 
 /** A step of the plan that is not the apply of a desired object. */
 public sealed interface KubernetesAction {
@@ -12,7 +14,11 @@ public sealed interface KubernetesAction {
     record UntrackClaim(PersistentVolumeClaim claim) implements KubernetesAction {}
 
     /** Writes to a claim: the cluster whose data it holds, the voting exclusion of its node, and the storage size. */
-    record UpdateClaim(PersistentVolumeClaim before, PersistentVolumeClaim desired) implements KubernetesAction {}
+    record UpdateClaim(PersistentVolumeClaim before, PersistentVolumeClaim desired) implements KubernetesAction {
+        /** The annotations that a claim must not have unless the desired one has them. */
+        public static final List<String> ANNOTATIONS =
+                List.of(Labels.VOTE_WITHDRAWN, EmptyVolumes.FOUND_EMPTY, VolumeSizes.REQUESTED);
+    }
 
     /** Changes the labels and annotations that a pod or a claim has from spec.metadata. */
     record ChangeMetadata(HasMetadata object, SpecMetadata.Change change) implements KubernetesAction {}
