@@ -104,6 +104,8 @@ class DisasterRecoveryTest {
 
         NamespaceBackup.of(namespace).putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
         adoptAndAwaitGreen();
+        resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
+        patchRepository("{\"readOnly\": true}");
         assertFindsItsSnapshot(snapshot);
         resources.apply("Restore", "recovery", "snapshotRef: {name: old}\n");
 
@@ -125,7 +127,7 @@ class DisasterRecoveryTest {
 
         applySnapshot();
         assertFindsItsSnapshot(snapshot);
-        applyCluster(false);
+        patchRepository("{\"readOnly\": false, \"allowSecondWriter\": true}");
         applySchedule();
         awaitScheduledSnapshotAfter(Instant.EPOCH);
     }
@@ -167,6 +169,11 @@ class DisasterRecoveryTest {
                   credentials: {type: Static, secretName: %s}
                 """.formatted(readOnly, s3.endpoint(), KEYS));
         namespace.apply(SINGLE);
+    }
+
+    private void patchRepository(String spec) {
+        namespace.client().resources(SnapshotRepository.class).inNamespace(namespace.name()).withName("backups")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
     }
 
     private void applySnapshot() {
