@@ -41,7 +41,8 @@ public final class StorageDriver {
     }
 
     private static boolean isSmall(PersistentVolumeClaim claim) {
-        return StorageClass.bytes(ServerSideApply.size(claim))
+        return ServerSideApply.size(claim) != null
+                && StorageClass.bytes(ServerSideApply.size(claim))
                 > StorageClass.capacity(claim).map(StorageClass::bytes).orElse(0L);
     }
 
