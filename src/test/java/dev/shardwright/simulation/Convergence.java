@@ -100,7 +100,7 @@ public final class Convergence {
         SimElasticsearch es = world.elasticsearch();
         Set<String> members = es.members().stream().map(EsNode::name).collect(Collectors.toCollection(TreeSet::new));
         addIf(!members.equals(wanted.keySet()), "members are " + members + ", wanted " + wanted.keySet());
-        addIf(es.liveMembers().size() < members.size(), "a member has just stopped");
+        addIf(world.stayingMembers().size() < members.size(), "a member has stopped, or is about to");
         ElasticClusterStatus status = world.resource().live().getStatus();
         String version = status == null ? null : status.version();
         addIf(!spec.version().equals(version), "the status has version " + version);
