@@ -59,7 +59,8 @@ public final class Allocation {
         return transientAwareness.isEmpty() ? awarenessInFile() : transientAwareness;
     }
 
-    private List<String> awarenessInFile() {
+    /** The awareness attributes in the file of the elected master. */
+    public List<String> awarenessInFile() {
         return cluster.master().filter(master -> master.attributes().containsKey(EsNode.ZONE)).isPresent()
                 ? List.of(EsNode.ZONE)
                 : List.of();
@@ -70,12 +71,8 @@ public final class Allocation {
         return allows(shard, copy, node, routing, awareness());
     }
 
-    /** Whether a node could get a copy without the transient awareness attributes. */
-    boolean allowsByFile(Shard shard, Copy copy, EsNode node, Routing routing) {
-        return allows(shard, copy, node, routing, awarenessInFile());
-    }
-
-    private boolean allows(Shard shard, Copy copy, EsNode node, Routing routing, List<String> awareness) {
+    /** Whether it could with these awareness attributes. */
+    boolean allows(Shard shard, Copy copy, EsNode node, Routing routing, List<String> awareness) {
         return node.holdsShards()
                 && !shard.isOn(node)
                 && isEnabled(copy)

@@ -270,13 +270,13 @@ public final class Routing {
                 .findFirst();
     }
 
-    /** Returns a shard with a replica that only the transient awareness attributes keep unassigned. */
-    public Optional<Shard> withoutPlaceByAwareness() {
+    /** Returns a shard with a replica that has no place, but would have one with these awareness attributes. */
+    public Optional<Shard> withoutPlaceUnless(List<String> awareness) {
         return shards.stream()
                 .filter(s -> s.primary().filter(Copy::isActive).isPresent())
                 .filter(s -> s.copies().stream().anyMatch(c -> !c.isAssigned()
                         && dataNodes().stream().noneMatch(n -> allocation.allows(s, c, n, this))
-                        && dataNodes().stream().anyMatch(n -> allocation.allowsByFile(s, c, n, this))))
+                        && dataNodes().stream().anyMatch(n -> allocation.allows(s, c, n, this, awareness))))
                 .findFirst();
     }
 

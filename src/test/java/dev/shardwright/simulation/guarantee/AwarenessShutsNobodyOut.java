@@ -42,7 +42,7 @@ final class AwarenessShutsNobodyOut implements Guarantee {
                 .filter(node -> node.holdsShards() && !node.attributes().keySet().containsAll(attributes))
                 .findFirst()
                 .map(node -> node + " gets no shard, because it lacks one of " + attributes)
-                .or(() -> world.elasticsearch().routing().withoutPlaceByAwareness()
+                .or(() -> world.elasticsearch().routing().withoutPlaceUnless(world.elasticsearch().routing().allocation().awarenessInFile())
                         .map(shard -> "a replica of " + shard + " has no place because of " + attributes));
     }
 }

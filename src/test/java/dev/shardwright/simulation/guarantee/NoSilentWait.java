@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Guarantee 12: if the cluster is not at its spec and has made no progress for 15 minutes, Stalled is True and names the cause. */
@@ -51,10 +52,12 @@ final class NoSilentWait implements Guarantee {
         }
     }
 
-    /** Any change of this is progress. */
+    /** Any change of this is progress, or a new attempt of a person. */
     private static List<Object> state(World world) {
         ObjectMeta resource = world.resource().live().getMetadata();
         List<Object> state = new ArrayList<>(List.of(resource.getUid(), resource.getGeneration()));
+        state.add(Map.copyOf(world.elasticsearch().routing().allocation().administered()));
+        state.add(world.hosts().down());
         state.addAll(world.elasticsearch().liveMembers());
         world.store().list(Pod.class).forEach(pod -> state.add(pod.getMetadata().getUid() + pod.getSpec().getNodeName()));
         world.store().list(PersistentVolumeClaim.class).forEach(claim -> state.add(StorageClass.capacity(claim)));

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.simulation.SeededRandom;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -93,10 +94,23 @@ public final class Hosts {
         if (selector != null && !selector.isEmpty()) {
             return Optional.empty();
         }
-        List<String> up = zones.keySet().stream().filter(h -> isUp(h) && !closed.contains(h) && fits.test(h)).toList();
+        List<String> up = spread(pod, others, zones.keySet().stream().filter(h -> isUp(h) && !closed.contains(h) && fits.test(h)).toList());
         long fewest = up.stream().mapToLong(h -> pods(h, others)).min().orElse(0);
         List<String> best = up.stream().filter(h -> pods(h, others) == fewest).toList();
         return best.isEmpty() ? Optional.empty() : Optional.of(random.pick(best));
+    }
+
+    /** With a spread constraint, the hosts in the zones that have the fewest pods of the pool. */
+    private List<String> spread(Pod pod, List<Pod> others, List<String> hosts) {
+        if (pod.getSpec().getTopologySpreadConstraints().isEmpty()) {
+            return hosts;
+        }
+        List<String> taken = others.stream()
+                .filter(other -> Labels.pool(other).equals(Labels.pool(pod)))
+                .map(other -> zones.get(other.getSpec().getNodeName()))
+                .toList();
+        int fewest = hosts.stream().mapToInt(h -> Collections.frequency(taken, zones.get(h))).min().orElse(0);
+        return hosts.stream().filter(h -> Collections.frequency(taken, zones.get(h)) == fewest).toList();
     }
 
     private static long pods(String host, List<Pod> pods) {

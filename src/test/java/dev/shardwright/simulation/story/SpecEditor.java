@@ -6,6 +6,7 @@ import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
+import dev.shardwright.api.OverridableRule;
 import dev.shardwright.api.Storage;
 import dev.shardwright.api.Update;
 import java.util.ArrayList;
@@ -67,6 +68,12 @@ record SpecEditor(ElasticClusterSpec spec) {
                 new Update(u.maxUnavailable(), nodes, u.restartTrigger(), u.ignoreRules(), u.check()),
                 spec.paused(),
                 spec.hibernate());
+    }
+
+    ElasticClusterSpec ignoring(List<OverridableRule> rules) {
+        Update u = spec.update();
+        Update next = new Update(u.maxUnavailable(), u.maxSurge(), u.restartTrigger(), rules, u.check());
+        return with(spec.version(), spec.image(), spec.nodePools(), spec.config(), next, spec.paused(), spec.hibernate());
     }
 
     ElasticClusterSpec restartTrigger(String text) {

@@ -2,10 +2,12 @@ package dev.shardwright.simulation.story;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.OverridableRule;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.Index;
+import dev.shardwright.simulation.elasticsearch.Routing;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,6 +48,21 @@ public final class User {
         if (noWay && rules.contains(NodeRule.MaxSurgeReached) && spec.update().maxSurge() == 0) {
             world.trace().log("user", "allows a surge");
             world.edit(new SpecEditor(spec).surge(1));
+        }
+        acceptSingleZone(world, rules);
+    }
+
+    /** If the nodes of a tier are all in one zone, a replica has no place. The user then accepts restarts without it. */
+    private static void acceptSingleZone(World world, Set<NodeRule> rules) {
+        Routing routing = world.elasticsearch().routing();
+        boolean byZones = world.resource().condition("Stalled", "True").isPresent()
+                && (rules.contains(NodeRule.ClusterNotHealthy) || rules.contains(NodeRule.OnlyCopyOfShard))
+                && routing.withoutPlaceUnless(List.of()).isPresent()
+                && routing.withoutPlaceUnless(routing.allocation().awarenessInFile()).isEmpty();
+        ElasticClusterSpec spec = world.resource().live().getSpec();
+        if (byZones && spec.update().ignoreRules().isEmpty()) {
+            world.trace().log("user", "accepts restarts without a replica");
+            world.edit(new SpecEditor(spec).ignoring(List.of(OverridableRule.ClusterNotHealthy, OverridableRule.OnlyCopyOfShard)));
         }
     }
 
