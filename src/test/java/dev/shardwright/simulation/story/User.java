@@ -37,6 +37,8 @@ public final class User {
             int replicas = index.replicas(data);
             if (tooMany && replicas > data - 1) {
                 replicas(world, index, data - 1);
+            } else if (tooMany && replicas > 0 && nodes.stream().anyMatch(node -> node.message().contains("copies of " + index.name() + "["))) {
+                replicas(world, index, replicas - 1);
             } else if (onlyCopy && replicas == 0 && data > 1) {
                 replicas(world, index, 1);
             }
