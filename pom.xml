@@ -129,7 +129,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Signatures for Amazon's domains, and the roles that sign. The client of the JDK is enough for the few requests to STS. -->
+    <!-- Signatures for Amazon's domains, and the roles that sign. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
@@ -143,10 +143,6 @@
           <artifactId>apache5-client</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
     </dependency>
     <!-- What a cron expression means. -->
     <dependency>

@@ -34,9 +34,7 @@ public interface ElasticsearchApi {
     Reply<List<ShardCopy>> shardSizes();
 
     /** Why a copy is not assigned, or does not leave a node that is being drained. It only improves messages. */
-    default Reply<AllocationExplanation> explain(ShardCopy copy) {
-        return Reply.failure(FailureKind.UNEXPECTED, "This client cannot explain the allocation of " + copy.index());
-    }
+    Reply<AllocationExplanation> explain(ShardCopy copy);
 
     /** Nodes that are registered to stop. */
     Reply<Shutdowns> shutdowns();

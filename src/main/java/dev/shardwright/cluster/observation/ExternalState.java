@@ -17,9 +17,7 @@ public interface ExternalState {
     Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets);
 
     /** By UID of these pods and volume claims: the last event of each reason. An object without events is left out. */
-    default Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects) {
-        return Map.of();
-    }
+    Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects);
 
     /** The Secrets in the spec, by name; empty if a Secret does not exist. */
     Map<String, Optional<Secret>> userSecrets(ElasticCluster cluster);

@@ -103,7 +103,7 @@ final class DrainRules {
                 ? Optional.empty()
                 : Optional.of("allocation awareness (" + String.join(", ", awareness.attributes()) + ") allows only " + places + " of the "
                         + assigned + " copies of " + copy.index() + "[" + copy.shard() + "] on the remaining nodes: keep a data node"
-                        + " with the attributes of " + copy.node().orElseThrow() + ", or lower index.number_of_replicas");
+                        + " with the attributes of " + copy.node().orElseThrow() + ", raise update.maxSurge if new nodes wait for it, or lower index.number_of_replicas");
     }
 
     /** Elasticsearch can limit the number of shards per node, for one index or for all. */

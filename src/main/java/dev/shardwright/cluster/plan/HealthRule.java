@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.elasticsearch.ClusterHealth;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /**
  * Whether the health of the cluster allows a restart: green, or yellow only because of replicas that no node can hold.
  * Such replicas do not become assigned by waiting: their primary runs a newer version than every available node (during
- * an upgrade), or there are more copies than nodes in the tier. Red only because of a tier that the
+ * an upgrade), or there are more copies than the nodes of the tier and their zones may take. Red only because of a tier that the
  * restarts add is allowed too. The cluster must also be able to become healthy again: see {@link ReplicaReturnRule}.
  */
 final class HealthRule {
@@ -40,7 +41,7 @@ final class HealthRule {
             return Optional.of("waits for " + RemovalRules.describe(recovering) + " to recover");
         }
         List<ShardCopy> waiting = shards.stream()
-                .filter(c -> c.state() == State.UNASSIGNED && someNodeCouldTake(c, s))
+                .filter(c -> c.state() == State.UNASSIGNED && someNodeCouldTake(c, s) && awarenessAllowsAnother(c, s))
                 .toList();
         if (!waiting.isEmpty()) {
             return Optional.of("the cluster is yellow: waits for a replica of " + RemovalRules.describe(waiting)
@@ -97,6 +98,19 @@ final class HealthRule {
                                 .flatMap(ElasticVersion::parse)
                                 .map(v -> v.compareTo(primary.get()) >= 0)
                                 .orElse(true));
+    }
+
+    /** Only known while all data nodes are in the cluster: one that comes back can have a place for the replica. */
+    private static boolean awarenessAllowsAnother(ShardCopy replica, PlanContext s) {
+        Awareness awareness = AwarenessPlanner.fixed(s);
+        IndexInfo index = s.details().indices().get(replica.index());
+        if (awareness.attributes().isEmpty() || index == null || index.autoExpands()) {
+            return true;
+        }
+        List<NodeView> nodes = s.nodes().stream().filter(NodeView::holdsShards).toList();
+        boolean known = nodes.stream().allMatch(n -> n.member().filter(m -> m.attributes().keySet().containsAll(awareness.attributes())).isPresent());
+        List<NodeView> inTier = nodes.stream().filter(n -> AllowedNodes.tierAllows(n.roles(), index, s)).toList();
+        return !known || AwarenessPlanner.places(awareness, index, inTier) > s.shards().others(replica).filter(ShardCopy::isActive).count();
     }
 
     private static Optional<ElasticVersion> version(NodeView node) {

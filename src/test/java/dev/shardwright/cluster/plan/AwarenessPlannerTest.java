@@ -115,6 +115,15 @@ class AwarenessPlannerTest {
     }
 
     @Test
+    void aRestartDoesNotWaitForAReplicaThatTheZonesForbid() {
+        Scene scene = attribute(onHosts("a", "b", "c", "d").with(ZONES), ZONE, "y", "y", "y", "z")
+                .answers(a -> a.temporaryAwareness(ZONE, HOST).shards("logs/0: es-data-0 es-data-1 es-data-3 -"))
+                .changed();
+        assertThat(scene.replaced()).hasSize(1);
+        assertThat(scene.answers(a -> a.shards("logs/0: es-data-0 es-data-3 - -")).replaced()).isEmpty();
+    }
+
+    @Test
     void forcedValuesOfAUserCountForADrain() {
         Scene scene = attribute(onHosts("a", "b", "c"), "rack", "r1", "r1", "r2")
                 .answers(a -> a.persistentAwareness("rack").setting("awareness.force.rack.values", "r1,r2"))
