@@ -69,7 +69,7 @@ final class FakeSearch implements AutoCloseable {
     final AtomicBoolean deletionFails = new AtomicBoolean();
     /** The version of its node. */
     final AtomicReference<String> version = new AtomicReference<>("8.19.21");
-    /** While true, every request gets status 401. */
+    /** While true, every request gets status 401, except those for marks: so a test can hold a Migration at its Restore. */
     final AtomicBoolean locked = new AtomicBoolean();
 
     /** While true, closes each connection without a response. The port stays bound, so that no other test gets it. */
@@ -182,7 +182,7 @@ final class FakeSearch implements AutoCloseable {
             }
             boolean rollovers =
                     String.valueOf(exchange.getRequestURI().getQuery()).contains("rollover_info");
-            Answer answer = locked.get()
+            Answer answer = locked.get() && !path.startsWith("/_component_template")
                     ? new Answer(401, Map.of())
                     : rollovers
                             ? ok(Map.of("metadata", Map.of("cluster_uuid", "abc")))
