@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.argocd.Kstatus;
+import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,7 +87,7 @@ class DeploymentHealthApiServerTest extends OperatorTest {
                 .readTree(client.raw("/apis/shardwright.dev/v1alpha1/namespaces/%s/%s/%s"
                         .formatted(
                                 namespace,
-                                resource.getPlural(),
+                                Pluralize.toPlural(resource.getKind().toLowerCase(Locale.ROOT)),
                                 resource.getMetadata().getName())));
     }
 }
