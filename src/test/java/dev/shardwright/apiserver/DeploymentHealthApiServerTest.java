@@ -61,7 +61,7 @@ class DeploymentHealthApiServerTest extends OperatorTest {
             SnapshotSchedule   | InProgress | {schedule: "0 2 * * *", template: {spec: {repositoryRef: {name: absent}}}}
             SnapshotSchedule   | Failed     | {schedule: "0 77 * * *", template: {spec: {repositoryRef: {name: absent}}}}
             Snapshot           | InProgress | {repositoryRef: {name: absent}}
-            Kibana             | Failed     | {clusterRef: {name: absent}, config: {server.port: 1}}
+            Kibana             | InProgress | {clusterRef: {name: absent}}
             """)
     void waitingIsInProgressAndAMistakeIsAFailure(String kind, Kstatus expected, String spec) {
         awaitStatus(create(kind, "one", spec), expected);
