@@ -48,8 +48,8 @@ if is(result, "True") then
   return health("Healthy", result)
 end
 
--- Only Stalled is a failure, as for Flux and Helm.
-if is("Stalled", "False") then
+-- Only Stalled is a failure, as for Flux and Helm. But a red cluster does not serve all of its data.
+if is("Stalled", "False") and reason ~= "HealthRed" then
   return health("Progressing", result)
 end
 

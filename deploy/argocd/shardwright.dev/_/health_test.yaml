@@ -24,7 +24,7 @@ tests:
     message: "the operator has not read the resource yet"
   inputPath: testdata/cluster_corrected.yaml
 - healthStatus:
-    status: Progressing
+    status: Degraded
     message: "HealthRed: primary shards are missing"
   inputPath: testdata/cluster_red.yaml
 - healthStatus:

@@ -56,8 +56,7 @@ record KibanaOrphans(KibanaContext tools, Kibana kibana) {
             if (!ApiErrors.isConflict(e) && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 return Optional.of(new Finding(
                         KibanaReason.Rejected,
-                        ApiErrors.failure(names, e).message() + ". If the operator may not change owners, as on"
-                                + " OpenShift: kubectl apply -k deploy/adopt-orphans"));
+                        ApiErrors.failure(names, e).message()));
             }
         }
         return Optional.of(new Finding(KibanaReason.Starting, "adopting " + names));
