@@ -133,7 +133,12 @@ public final class NamespaceBackup {
     /** Like Velero, it skips an object that Kubernetes or the operator has already created. */
     private void create(ObjectNode object) {
         try {
-            client.resource(object.toString()).create();
+            if (is(ControllerRevision.class, object)) {
+                // Its data is stored byte by byte. With an apply, it is encoded by Go, as it is by Velero.
+                client.resource(object.toString()).fieldManager("velero").forceConflicts().serverSideApply();
+            } else {
+                client.resource(object.toString()).create();
+            }
         } catch (KubernetesClientException e) {
             if (e.getCode() != ALREADY_EXISTS) {
                 throw e;
