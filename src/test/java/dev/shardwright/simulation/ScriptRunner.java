@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -118,6 +119,11 @@ final class ScriptRunner {
         world.elasticsearch()
                 .routing()
                 .create(new Index(name, primaries, 0, false, 8_190_499, SHARD_BYTES, allocation));
+    }
+
+    /** From now on, these calls of the operator fail. */
+    void failCalls(String... effects) {
+        world.interruptions().fail(Set.of(effects));
     }
 
     void stopOperator() {

@@ -127,6 +127,14 @@ enum ScriptedStory {
         d.settle();
         d.apply(spec("master: 1, data: 3", "update: {restartTrigger: now}"));
     }),
+    /** For a minute, the StatefulSet cannot be updated: a new pod would run the old spec. */
+    STATEFUL_SET_NOT_UPDATED(spec("master: 1, data: 2"), d -> {
+        d.settle();
+        d.failCalls("apply StatefulSet es-data");
+        d.apply(spec("master: 1, data: 2", "update: {restartTrigger: now}"));
+        d.advance(60_000);
+        d.failCalls();
+    }),
     /** One of three masters is removed while the others need a restart. */
     VOTERS_CHANGE_BEFORE_RESTART(spec("master+data: 3"), d -> {
         d.settle();

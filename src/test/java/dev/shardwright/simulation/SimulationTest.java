@@ -57,6 +57,15 @@ class SimulationTest {
         check(regressions(), seed -> Story.brief(new SeededRandom(seed)));
     }
 
+    @Test
+    @DisplayName("incidents that once found a bug succeed")
+    void regressionIncidents() {
+        check(
+                SeedFiles.lines("incident-seeds.txt").stream().mapToLong(Long::parseLong),
+                seed -> IncidentStory.run(seed, false),
+                seed -> IncidentStory.run(seed, true).report(seed));
+    }
+
     private static LongStream regressions() {
         return SeedFiles.lines("regression-seeds.txt").stream().mapToLong(Long::parseLong);
     }

@@ -3,11 +3,14 @@ package dev.shardwright.simulation.kubernetes;
 import dev.shardwright.simulation.Fault;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
+import java.net.HttpURLConnection;
+import java.util.Set;
 
 /** Interrupts the operator's calls with API errors, before or after the write takes effect, and with crashes. */
 public final class Interruptions {
     private final SeededRandom random;
     private final Trace trace;
+    private Set<String> failing = Set.of();
     private int errors;
     private int crashes;
 
@@ -31,8 +34,16 @@ public final class Interruptions {
         crashes = crashPercent;
     }
 
+    /** From now on, these calls always fail. */
+    public void fail(Set<String> effects) {
+        failing = Set.copyOf(effects);
+    }
+
     /** May fail or crash before a call takes effect. */
     public void before(String effect) {
+        if (failing.contains(effect)) {
+            throw ApiFault.of(HttpURLConnection.HTTP_INTERNAL_ERROR, "simulated");
+        }
         interrupt(effect, "before");
     }
 

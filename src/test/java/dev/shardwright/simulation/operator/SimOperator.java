@@ -3,11 +3,13 @@ package dev.shardwright.simulation.operator;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.cluster.DiskPollPolicy;
 import dev.shardwright.cluster.Reconciliation;
 import dev.shardwright.cluster.RequeuePolicy;
 import dev.shardwright.cluster.actions.ClaimCheck;
 import dev.shardwright.cluster.actions.KubernetesActions;
 import dev.shardwright.cluster.actions.PlanExecutor;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.observation.PendingDeletions;
@@ -47,6 +49,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The operator's process around the real reconcile: caches, monitor, status, and the state that a crash loses. */
 public final class SimOperator {
@@ -88,6 +91,7 @@ public final class SimOperator {
         private final SimMonitor monitor =
                 new SimMonitor(clock, random.split(), trace, elasticsearch, interruptions, SimOperator.this);
         private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
+        private final DiskPollPolicy readings = new DiskPollPolicy();
         private final RequeuePolicy pace = new RequeuePolicy();
         private final Credentials credentials = SimCredentials.of(resource.live(), informers);
         private final Observer observer;
@@ -230,8 +234,9 @@ public final class SimOperator {
         reconciles++;
         ReconcileResult result = run(l);
         listener.accept(result);
-        watch(l, result);
-        report(l, result);
+        Optional<Duration> reading = l.readings.until(ID, result);
+        watch(l, result, reading.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode());
+        report(l, result, reading.filter(Duration::isPositive));
     }
 
     private ReconcileResult run(OperatorProcess l) {
@@ -244,7 +249,7 @@ public final class SimOperator {
         }
     }
 
-    private void watch(OperatorProcess l, ReconcileResult result) {
+    private void watch(OperatorProcess l, ReconcileResult result, PollMode mode) {
         boolean stored = l.informers
                 .get(Secret.class, SimResource.NAMESPACE, Names.operatorUser(SimResource.NAME))
                 .isPresent();
@@ -253,18 +258,18 @@ public final class SimOperator {
                     RunningNode.toAsk(result.seen().pods()).stream()
                             .map(p -> p.getMetadata().getName())
                             .toList(),
-                    result.pollMode());
+                    mode);
         }
     }
 
-    private void report(OperatorProcess l, ReconcileResult report) {
+    private void report(OperatorProcess l, ReconcileResult report, Optional<Duration> reading) {
         if (report.isTooEarly()) {
             return;
         }
         ElasticClusterStatus status = StatusReport.of(report);
         Optional<ElasticClusterStatus> written =
                 Optional.ofNullable(report.cluster().getStatus());
-        Optional<Duration> again = l.pace.after(ID, report);
+        Optional<Duration> again = Stream.concat(l.pace.after(ID, report).stream(), reading.stream()).min(Duration::compareTo);
         switch (l.gate.decide(ID, written, status, report.now())) {
             case StatusGate.Decision.Same() -> again.ifPresent(d -> later(l, d));
             case StatusGate.Decision.Later(var after) ->
