@@ -171,8 +171,7 @@ final class Fleet {
         return status != null
                 && cluster.getMetadata().getGeneration().equals(status.observedGeneration())
                 && status.conditions().stream()
-                        .anyMatch(c ->
-                                c.getType().equals("Stalled") && UNSCHEDULABLE.contains(c.getReason()));
+                        .anyMatch(c -> c.getType().equals("Stalled") && UNSCHEDULABLE.contains(c.getReason()));
     }
 
     TestNamespace namespace() {

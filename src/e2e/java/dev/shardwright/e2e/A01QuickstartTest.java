@@ -33,7 +33,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("compares times")
 @DisplayName("A1 quickstart")
 class A01QuickstartTest {
-    private static final ClusterManifest SAMPLE = ClusterManifest.read(Path.of("samples", "quickstart.yaml")).withStopDelay(Duration.ZERO);
+    private static final ClusterManifest SAMPLE =
+            ClusterManifest.read(Path.of("samples", "quickstart.yaml")).withStopDelay(Duration.ZERO);
     private static final double MAX_TIME_RATIO = 1.15;
     private static final int MAX_WRITES = 40;
 

@@ -140,7 +140,8 @@ class C03MigrationTest {
             operator.killAndAwaitNext();
             resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Proceed"));
             resources.await(Migration.class, "up", "Succeeded", "True", "Switched", SOON);
-            assertThat(serviceTarget(namespace)).isEqualTo(namespace.cluster("new").serviceName());
+            assertThat(serviceTarget(namespace))
+                    .isEqualTo(namespace.cluster("new").serviceName());
             MigrationStatus end = status(resources, "up");
             assertThat(end.catchUp().round()).as("rounds before the block").isPositive();
             long blocked = Duration.between(Instant.parse(end.blockedAt()), Instant.parse(end.switchedAt()))

@@ -77,7 +77,9 @@ class DisasterRecoveryTest {
         applySchedule();
         resources.apply("Restore", "rollback", OVERWRITE);
         resources.await(Restore.class, "rollback", "Succeeded", "True", "Verified", SOON);
-        assertThat(cluster.elastic().get("/_component_template/shardwright-*").path("component_templates")).as("marks").hasSize(1);
+        assertThat(cluster.elastic().get("/_component_template/shardwright-*").path("component_templates"))
+                .as("marks")
+                .hasSize(1);
         cluster.elastic().index(ORDERS, LATER);
         awaitScheduledSnapshotAfter(Instant.EPOCH);
 
@@ -103,7 +105,8 @@ class DisasterRecoveryTest {
     void withoutVolumes(TestNamespaces namespaces) {
         String snapshot = startWithSnapshot(namespaces);
 
-        NamespaceBackup.of(namespace).putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
+        NamespaceBackup.of(namespace)
+                .putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
         adoptAndAwaitGreen();
         resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
         patchRepository("{\"readOnly\": true}");
@@ -122,7 +125,8 @@ class DisasterRecoveryTest {
 
         namespace.recreate();
         applyCluster(true);
-        resources.apply("Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\nverification: None\n");
+        resources.apply(
+                "Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\nverification: None\n");
         resources.await(Restore.class, "recovery", "Succeeded", "True", "NotVerified", Cluster.FORMATION);
         assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_SNAPSHOT);
 
@@ -141,7 +145,8 @@ class DisasterRecoveryTest {
         NamespaceBackup.of(namespace).putBackWithEmptyVolumes();
         allowAdoption("\"true\"");
 
-        Condition stalled = resources.await(ElasticCluster.class, cluster.name(), "Stalled", "True", "CannotElectMaster", Duration.ofMinutes(10));
+        Condition stalled = resources.await(
+                ElasticCluster.class, cluster.name(), "Stalled", "True", "CannotElectMaster", Duration.ofMinutes(10));
         assertThat(stalled.getMessage()).contains("data-single-node-0").containsIgnoringCase("empty");
         assertThat(cluster.is("Ready")).isFalse();
         assertThat(cluster.uuid()).isEqualTo(uuid);
@@ -173,7 +178,11 @@ class DisasterRecoveryTest {
     }
 
     private void patchRepository(String spec) {
-        namespace.client().resources(SnapshotRepository.class).inNamespace(namespace.name()).withName("backups")
+        namespace
+                .client()
+                .resources(SnapshotRepository.class)
+                .inNamespace(namespace.name())
+                .withName("backups")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
     }
 
@@ -188,7 +197,8 @@ class DisasterRecoveryTest {
 
     private void assertFindsItsSnapshot(String snapshot) {
         assertThat(awaitSnapshot()).isEqualTo(snapshot);
-        assertThat(cluster.elastic().get("/_snapshot/backups/old*").findValuesAsText("snapshot")).containsExactly(snapshot);
+        assertThat(cluster.elastic().get("/_snapshot/backups/old*").findValuesAsText("snapshot"))
+                .containsExactly(snapshot);
     }
 
     private void applySchedule() {
@@ -203,7 +213,8 @@ class DisasterRecoveryTest {
                 "a scheduled snapshot",
                 SOON,
                 () -> resources.state(SnapshotSchedule.class, "often", ""),
-                () -> Optional.ofNullable(resources.get(SnapshotSchedule.class, "often").getStatus())
+                () -> Optional.ofNullable(
+                                resources.get(SnapshotSchedule.class, "often").getStatus())
                         .map(SnapshotScheduleStatus::lastSuccess)
                         .filter(run -> Instant.parse(run.at()).isAfter(time))
                         .isPresent());
@@ -217,6 +228,9 @@ class DisasterRecoveryTest {
     }
 
     private void allowAdoption(String json) {
-        cluster.resource().patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": {\"shardwright.dev/adopt-orphans\": " + json + "}}}");
+        cluster.resource()
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"shardwright.dev/adopt-orphans\": " + json + "}}}");
     }
 }

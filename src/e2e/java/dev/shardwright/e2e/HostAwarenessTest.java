@@ -31,7 +31,8 @@ class HostAwarenessTest {
         List<String> names = hosts.names();
         ClusterManifest manifest = ClusterManifest.load("mixed")
                 .putInPool("node", "replicas", "2")
-                .with(m -> m.pools().add(m.pool("node").deepCopy().put("name", "other").put("replicas", 1)))
+                .with(m -> m.pools()
+                        .add(m.pool("node").deepCopy().put("name", "other").put("replicas", 1)))
                 .onHost("node", names.get(0))
                 .onHost("other", names.get(1));
         Cluster cluster = namespaces.open("awareness").apply(manifest).awaitSettled(Cluster.FORMATION);

@@ -95,13 +95,18 @@ class HostDrainTest {
         String node = Pods.name(pod);
         ShardCopy.awaitStarted(elastic, WIDE);
         drain.evict(pod);
-        Waiting.until(node + " out of the Service", SOON, cluster::progress, () -> !cluster.endpoints().contains(node));
+        Waiting.until(node + " out of the Service", SOON, cluster::progress, () -> !cluster.endpoints()
+                .contains(node));
         assertThat(elastic.get(node, "/_cluster/health").path("number_of_nodes").asInt())
                 .as("members, according to the node that has left the Service")
                 .isEqualTo(3);
 
         drain.awaitGone(pod);
-        Waiting.until(node + " out of the cluster", SOON, cluster::progress, () -> elastic.nodes().size() == 2);
+        Waiting.until(
+                node + " out of the cluster",
+                SOON,
+                cluster::progress,
+                () -> elastic.nodes().size() == 2);
         long waiting = unassigned(elastic);
         assertThat(waiting).as("copies that wait for " + node).isPositive();
         Waiting.during(
@@ -112,7 +117,9 @@ class HostDrainTest {
     }
 
     private static long unassigned(Elastic elastic) {
-        return ShardCopy.of(elastic, WIDE).stream().filter(copy -> copy.node().isEmpty()).count();
+        return ShardCopy.of(elastic, WIDE).stream()
+                .filter(copy -> copy.node().isEmpty())
+                .count();
     }
 
     @Test
@@ -134,9 +141,13 @@ class HostDrainTest {
             try (Drain second = Drain.of(client, Pods.host(hot))) {
                 try (Drain first = Drain.of(client, Pods.host(data))) {
                     first.evict(data);
-                    assertThat(second.tryToEvict(hot)).as("a second eviction at once").isFalse();
+                    assertThat(second.tryToEvict(hot))
+                            .as("a second eviction at once")
+                            .isFalse();
                     first.awaitGone(data);
-                    assertThat(second.tryToEvict(hot)).as("a second eviction while the first node is away").isFalse();
+                    assertThat(second.tryToEvict(hot))
+                            .as("a second eviction while the first node is away")
+                            .isFalse();
                 }
                 second.remove(List.of(hot));
             }
@@ -154,20 +165,30 @@ class HostDrainTest {
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             cluster.namespace().apply(manifest.putInPool("data", "config", "{no.such.setting: x}"));
-            String failing = cluster.awaitPlan("a failing node", A_FEW_NODES, p -> "Failing".equals(p.state())).node();
+            String failing = cluster.awaitPlan("a failing node", A_FEW_NODES, p -> "Failing".equals(p.state()))
+                    .node();
             Pod crashing = cluster.pod(failing).orElseThrow();
-            Pod healthy = cluster.pods("data").stream().filter(pod -> !Pods.name(pod).equals(failing)).findFirst().orElseThrow();
+            Pod healthy = cluster.pods("data").stream()
+                    .filter(pod -> !Pods.name(pod).equals(failing))
+                    .findFirst()
+                    .orElseThrow();
 
             try (Drain drain = Drain.of(client, Pods.host(healthy))) {
-                assertThat(drain.tryToEvict(healthy)).as("eviction of the healthy node").isFalse();
+                assertThat(drain.tryToEvict(healthy))
+                        .as("eviction of the healthy node")
+                        .isFalse();
             }
             try (Drain drain = Drain.of(client, Pods.host(crashing))) {
-                assertThat(drain.tryToEvict(crashing)).as("eviction of the crashing pod").isTrue();
+                assertThat(drain.tryToEvict(crashing))
+                        .as("eviction of the crashing pod")
+                        .isTrue();
                 drain.awaitGone(crashing);
             }
             applyAndWait(cluster, manifest, A_FEW_NODES);
 
-            monitor.finishAndVerify(figures, "crashing-pod-evicted").neverRed().neverRestarted(pod -> !pod.equals(failing));
+            monitor.finishAndVerify(figures, "crashing-pod-evicted")
+                    .neverRed()
+                    .neverRestarted(pod -> !pod.equals(failing));
         }
     }
 

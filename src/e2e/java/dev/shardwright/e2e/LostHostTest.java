@@ -35,13 +35,22 @@ class LostHostTest {
     @Test
     @DisplayName("Lost host: with replaceLostVolumeAfter, its node gets a new volume on a host with a new name;"
             + " 0 documents lost, the others untouched")
-    void heals(TestNamespaces namespaces, Operator operator, LocalKubernetes local, Hosts hosts, SharedCluster shared, Figures figures) {
+    void heals(
+            TestNamespaces namespaces,
+            Operator operator,
+            LocalKubernetes local,
+            Hosts hosts,
+            SharedCluster shared,
+            Figures figures) {
         local.requireOneHost();
         // It would lose volumes too.
         shared.discard();
         String operatorHost = Pods.host(operator.awaitReady().pods().getFirst());
         Cluster cluster = namespaces.open("lost-host").apply(HEALING).awaitGreen();
-        Pod victim = cluster.pods().stream().filter(pod -> !Pods.host(pod).equals(operatorHost)).findFirst().orElseThrow();
+        Pod victim = cluster.pods().stream()
+                .filter(pod -> !Pods.host(pod).equals(operatorHost))
+                .findFirst()
+                .orElseThrow();
         String node = Pods.name(victim);
         Map<String, String> claims = cluster.claimUids();
         List<String> oldHosts = hosts.names();
@@ -55,7 +64,10 @@ class LostHostTest {
             cluster.awaitSettled(A_FEW_NODES);
 
             assertThat(Pods.host(cluster.pod(node).orElseThrow())).isNotIn(oldHosts);
-            assertThat(cluster.claimUids().values()).as("volumes that stayed").filteredOn(claims::containsValue).hasSize(2);
+            assertThat(cluster.claimUids().values())
+                    .as("volumes that stayed")
+                    .filteredOn(claims::containsValue)
+                    .hasSize(2);
             monitor.finishAndVerify(figures, "host-lost").neverRed().neverRestarted(pod -> !pod.equals(node));
         }
     }

@@ -34,7 +34,8 @@ class OperatorBehindProxyTest {
         TestNamespace namespace = namespaces.open("proxy");
         namespace.apply(BROKEN_PROXY);
         try {
-            operator.with("NO_PROXY", "*.example.org").with("HTTPS_PROXY", "http://proxy." + namespace.name() + ".svc:3128");
+            operator.with("NO_PROXY", "*.example.org")
+                    .with("HTTPS_PROXY", "http://proxy." + namespace.name() + ".svc:3128");
 
             Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();
 

@@ -25,14 +25,20 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Replace volume")
 class ReplaceVolumeTest {
     @Test
-    @DisplayName("Replace volume: the command drains a node and gives it a new volume; shards without a replica survive")
+    @DisplayName(
+            "Replace volume: the command drains a node and gives it a new volume; shards without a replica survive")
     void drainsAndReplaces(TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = namespaces.open("replace-volume").apply(ClusterManifest.load("mixed")).awaitGreen();
+        Cluster cluster = namespaces
+                .open("replace-volume")
+                .apply(ClusterManifest.load("mixed"))
+                .awaitGreen();
         Map<String, String> claims = cluster.claimUids();
         Leftovers before = Leftovers.of(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
-            String node = ShardCopy.awaitStarted(cluster.elastic(), "single").getFirst().node();
+            String node = ShardCopy.awaitStarted(cluster.elastic(), "single")
+                    .getFirst()
+                    .node();
             String claim = "data-" + node;
 
             Console.print(Command.run(

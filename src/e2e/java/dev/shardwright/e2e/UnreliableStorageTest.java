@@ -54,7 +54,8 @@ class UnreliableStorageTest {
                 namespace.apply(on("provisioning-fails", "1Gi")), "the quota for disks is used up",
                 namespace.apply(on("mount-fails", "1Gi")), "does not exist");
 
-        causes.forEach((cluster, cause) -> assertThat(cluster.awaitStalledMessage(cause, SOON).getReason()).isEqualTo("PodsPending"));
+        causes.forEach((cluster, cause) ->
+                assertThat(cluster.awaitStalledMessage(cause, SOON).getReason()).isEqualTo("PodsPending"));
 
         causes.forEach((cluster, cause) -> {
             Condition stalled = cluster.await("Stalled", "True", PROMISED);
@@ -68,7 +69,8 @@ class UnreliableStorageTest {
     void slow(TestNamespaces namespaces) {
         Cluster cluster = namespaces.open("slow-volume").apply(on("slow", "1Gi"));
 
-        try (Sampler<String> stalled = Sampler.every(Duration.ofSeconds(1), () -> cluster.condition("Stalled").map(c -> c.getStatus() + " " + c.getReason()))) {
+        try (Sampler<String> stalled = Sampler.every(Duration.ofSeconds(1), () -> cluster.condition("Stalled")
+                .map(c -> c.getStatus() + " " + c.getReason()))) {
             cluster.awaitSettled(Cluster.FORMATION);
 
             assertThat(stalled.seen()).contains("False PodsPending").noneMatch(seen -> seen.startsWith("True"));
@@ -76,9 +78,11 @@ class UnreliableStorageTest {
     }
 
     @Test
-    @DisplayName("Unreliable storage: a size that the driver refuses: Stalled quotes it, and the size can be taken back")
+    @DisplayName(
+            "Unreliable storage: a size that the driver refuses: Stalled quotes it, and the size can be taken back")
     void resizeTakenBack(TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = namespaces.open("resize-fails").apply(on("resize-fails", "1Gi")).awaitGreen();
+        Cluster cluster =
+                namespaces.open("resize-fails").apply(on("resize-fails", "1Gi")).awaitGreen();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             cluster.namespace().apply(on("resize-fails", "100Ti"));
@@ -96,14 +100,20 @@ class UnreliableStorageTest {
     @Test
     @DisplayName("Unreliable storage: a volume that grows only when detached: Stalled advises hibernation, which works")
     void growsDetached(TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = namespaces.open("grows-detached").apply(on("grows-detached", "1Gi")).awaitGreen();
+        Cluster cluster = namespaces
+                .open("grows-detached")
+                .apply(on("grows-detached", "1Gi"))
+                .awaitGreen();
         ClusterManifest larger = on("grows-detached", "2Gi");
         cluster.namespace().apply(larger);
-        assertThat(assertResizeFails(cluster, "grows-detached-node-0")).contains("hibernate").containsAnyOf("offline expansion", "attached to a host");
+        assertThat(assertResizeFails(cluster, "grows-detached-node-0"))
+                .contains("hibernate")
+                .containsAnyOf("offline expansion", "attached to a host");
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             cluster.namespace().apply(larger.put("/hibernate", "true"));
-            Waiting.until("a volume of 2Gi", SOON, cluster::progress, () -> capacity(cluster).equals("2Gi"));
+            Waiting.until("a volume of 2Gi", SOON, cluster::progress, () -> capacity(cluster)
+                    .equals("2Gi"));
             applyAndWait(cluster, larger, A_FEW_NODES);
 
             monitor.finishAndVerify(figures, "grown-detached");
@@ -126,6 +136,11 @@ class UnreliableStorageTest {
     }
 
     private static String capacity(Cluster cluster) {
-        return cluster.claims().getFirst().getStatus().getCapacity().get("storage").toString();
+        return cluster.claims()
+                .getFirst()
+                .getStatus()
+                .getCapacity()
+                .get("storage")
+                .toString();
     }
 }

@@ -29,8 +29,11 @@ public record Storage(
         String storageClassName,
 
         @Size(max = 16)
-        @ValidationRule(value = Autoscaling.DURATION, message = "storage.replaceLostVolumeAfter: " + Autoscaling.DURATION_MESSAGE)
-        @JsonPropertyDescription("For volumes on the disk of one host. If the Kubernetes node has not existed for this time, for"
-                + " example 10m, and other nodes have all data, the operator deletes the volume claim, and the node starts with"
-                + " a new volume. Default: never. The operator needs an additional permission: deploy/lost-volumes.")
+        @ValidationRule(
+                value = Autoscaling.DURATION,
+                message = "storage.replaceLostVolumeAfter: " + Autoscaling.DURATION_MESSAGE)
+        @JsonPropertyDescription(
+                "For volumes on the disk of one host. If the Kubernetes node has not existed for this time, for"
+                        + " example 10m, and other nodes have all data, the operator deletes the volume claim, and the node starts with"
+                        + " a new volume. Default: never. The operator needs an additional permission: deploy/lost-volumes.")
         String replaceLostVolumeAfter) {}

@@ -75,7 +75,8 @@ public final class DiskPollPolicy {
                 || report.seen().elasticsearch().known().isEmpty()) {
             return Optional.empty();
         }
-        boolean red = report.seen().elasticsearch().known().orElseThrow().health().status() == ClusterHealth.Status.RED;
+        boolean red =
+                report.seen().elasticsearch().known().orElseThrow().health().status() == ClusterHealth.Status.RED;
         return Optional.of(
                 red || report.capacity().filter(CapacityRisk::exists).isPresent()
                         ? AT_RISK
@@ -85,9 +86,14 @@ public final class DiskPollPolicy {
     /** Whether data nodes share a host, and either a copy has no place or awareness may not have been set yet. */
     private static boolean mayDependOnAwareness(ReconcileResult report) {
         return report.plan().mayAct()
-                && report.seen().elasticsearch().known()
+                && report.seen()
+                        .elasticsearch()
+                        .known()
                         .filter(facts -> facts.health().unassignedShards() > 0 || report.pollMode() == PollMode.ACTIVE)
-                        .map(facts -> facts.nodes().stream().map(node -> node.attributes().get(Awareness.HOST)).filter(Objects::nonNull).toList())
+                        .map(facts -> facts.nodes().stream()
+                                .map(node -> node.attributes().get(Awareness.HOST))
+                                .filter(Objects::nonNull)
+                                .toList())
                         .filter(hosts -> Set.copyOf(hosts).size() < hosts.size())
                         .isPresent();
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.cluster.observation.VolumeHostWatch;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
@@ -26,6 +25,7 @@ import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UpgradeWatch;
 import dev.shardwright.cluster.observation.UserSecrets;
+import dev.shardwright.cluster.observation.VolumeHostWatch;
 import dev.shardwright.cluster.observation.WatchedExternalState;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
@@ -157,8 +157,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         CreationFailures creationFailures = new CreationFailures(context, caches);
         ObjectEvents events = new ObjectEvents(context, caches);
         PendingDeletions expectations = new PendingDeletions();
-        ExternalState externalState =
-                new WatchedExternalState(creationFailures, events, userSecrets, kubernetesNodes, volumeHosts, monitor, upgrades);
+        ExternalState externalState = new WatchedExternalState(
+                creationFailures, events, userSecrets, kubernetesNodes, volumeHosts, monitor, upgrades);
         KubernetesApi api = new ClientKubernetesApi(client);
         watches = new ClusterWatches(monitor, certificates, upgrades, loader(api), caches, directory);
         applier = new Applier(api, caches);

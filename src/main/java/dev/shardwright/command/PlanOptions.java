@@ -23,8 +23,7 @@ final class PlanOptions {
         int next = 0;
         while (next < arguments.size()) {
             String[] parts = arguments.get(next++).split("=", 2);
-            PlanOption option = PlanOption.find(parts[0])
-                    .orElseThrow(() -> unknown(parts[0]));
+            PlanOption option = PlanOption.find(parts[0]).orElseThrow(() -> unknown(parts[0]));
             List<String> words = new ArrayList<>(List.of(parts).subList(1, parts.length));
             while (next < arguments.size()
                     && !OPTION.matcher(arguments.get(next)).matches()) {

@@ -42,7 +42,8 @@ record YamlFile(String name, String text) {
         int undecodable = text.indexOf('\uFFFD');
         if (undecodable >= 0) {
             long line = text.substring(0, undecodable + 1).lines().count();
-            throw new InvalidInputException(name + ": line " + line + " is not UTF-8: save the file with this encoding");
+            throw new InvalidInputException(
+                    name + ": line " + line + " is not UTF-8: save the file with this encoding");
         }
         return new YamlFile(name, text.replaceFirst("^\uFEFF", ""));
     }
@@ -79,7 +80,9 @@ record YamlFile(String name, String text) {
             throw notYaml(e);
         } catch (ReaderException e) {
             throw problem(
-                    (int) text.substring(0, text.indexOf(e.getCodePoint()) + 1).lines().count(),
+                    (int) text.substring(0, text.indexOf(e.getCodePoint()) + 1)
+                            .lines()
+                            .count(),
                     "a control character is not YAML: remove it");
         } catch (YAMLException e) {
             boolean tooDeep = e.getMessage().contains("Nesting Depth");

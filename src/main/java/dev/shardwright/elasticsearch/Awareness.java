@@ -40,13 +40,18 @@ public record Awareness(List<String> attributes, ClusterSettings settings, List<
         }
         String attribute = by.getFirst();
         int most = Math.ceilDiv(copies, Math.max(1, values(attribute)));
-        return nodes.stream().filter(node -> node.containsKey(attribute)).collect(groupingBy(node -> node.get(attribute))).values().stream()
+        return nodes.stream()
+                .filter(node -> node.containsKey(attribute))
+                .collect(groupingBy(node -> node.get(attribute)))
+                .values()
+                .stream()
                 .mapToInt(group -> Math.min(most, places(copies, group, by.subList(1, by.size()))))
                 .sum();
     }
 
     private int values(String attribute) {
-        List<String> forced = ClusterSettings.list(settings.value("awareness.force." + attribute + ".values").orElse(""));
+        List<String> forced = ClusterSettings.list(
+                settings.value("awareness.force." + attribute + ".values").orElse(""));
         return (int) Stream.concat(forced.stream(), dataNodes.stream().map(node -> node.get(attribute)))
                 .filter(Objects::nonNull)
                 .distinct()

@@ -1,8 +1,8 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import java.util.Arrays;
 import java.util.List;
-import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  * @param temporaryAwareness the awareness attributes in the transient settings
  * @param persistentAwareness those in the persistent settings, also if the transient ones replace them
  */
-public record ClusterSettings(Map<String, String> allocation, List<String> temporaryAwareness, List<String> persistentAwareness) {
+public record ClusterSettings(
+        Map<String, String> allocation, List<String> temporaryAwareness, List<String> persistentAwareness) {
     public static final String PREFIX = "cluster.routing.allocation.";
 
     /**
@@ -80,7 +81,10 @@ public record ClusterSettings(Map<String, String> allocation, List<String> tempo
 
     /** The entries of a setting that is a list. */
     static List<String> list(String text) {
-        return Arrays.stream(text.split(",", -1)).map(String::strip).filter(entry -> !entry.isEmpty()).toList();
+        return Arrays.stream(text.split(",", -1))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
     }
 
     private static Optional<Long> bytes(String text) {

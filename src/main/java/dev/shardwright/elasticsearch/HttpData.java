@@ -229,10 +229,14 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
         String all = "/_component_template?master_timeout=3s";
         String filtered = all + "&filter_path=component_templates.name,component_templates.component_template._meta";
         return Outcome.then(
-                client.ask(Request.get(filtered, MarkJson.class, MarkJson::marks).as(Kind.TABLE).refusable()),
+                client.ask(Request.get(filtered, MarkJson.class, MarkJson::marks)
+                        .as(Kind.TABLE)
+                        .refusable()),
                 marks -> marks.isPresent()
                         ? Reply.answer(new Outcome.Accepted<>(marks.get()))
-                        : client.ask(Request.get(all, MarkJson.class, MarkJson::required).as(Kind.TABLE).refusable()));
+                        : client.ask(Request.get(all, MarkJson.class, MarkJson::required)
+                                .as(Kind.TABLE)
+                                .refusable()));
     }
 
     @Override

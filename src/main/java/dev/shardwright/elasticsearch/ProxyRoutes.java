@@ -24,7 +24,8 @@ final class ProxyRoutes extends DefaultRoutePlanner implements CredentialsProvid
     protected HttpHost determineProxy(HttpHost server, HttpContext request) {
         Optional<Proxy> proxy = server.getAddress() != null
                 ? Optional.empty()
-                : proxies.to(Endpoint.named(server.getHostName(), server.getPort()), "https".equals(server.getSchemeName()));
+                : proxies.to(
+                        Endpoint.named(server.getHostName(), server.getPort()), "https".equals(server.getSchemeName()));
         proxy.ifPresent(used -> request.setAttribute(PROXY, used));
         return proxy.map(Proxy::host).orElse(null);
     }

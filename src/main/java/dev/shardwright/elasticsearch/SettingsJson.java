@@ -30,7 +30,8 @@ record SettingsJson(
     }
 
     private static List<String> awareness(FlatSettings section) {
-        return ClusterSettings.list(section.value(ClusterSettings.PREFIX + Awareness.KEY).orElse(""));
+        return ClusterSettings.list(
+                section.value(ClusterSettings.PREFIX + Awareness.KEY).orElse(""));
     }
 
     /** How much a restore can add to the cluster. */

@@ -52,7 +52,12 @@ final class ClusterPoll {
      * @param accepted whether every node accepts the login; true if there is none to check
      * @param savedObjects those of a Kibana; empty if this is not known
      */
-    record State(SortedSet<ElasticVersion> versions, int oldest, boolean red, boolean accepted, Optional<SavedObjects> savedObjects) {}
+    record State(
+            SortedSet<ElasticVersion> versions,
+            int oldest,
+            boolean red,
+            boolean accepted,
+            Optional<SavedObjects> savedObjects) {}
 
     /**
      * The last answer to this query; empty if there is none yet. If it is older than {@code lasts}, the cluster is asked

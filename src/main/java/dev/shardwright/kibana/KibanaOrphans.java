@@ -44,7 +44,8 @@ record KibanaOrphans(KibanaContext tools, Kibana kibana) {
         if (!Labels.isTrue(kibana, Labels.ADOPT_ORPHANS)) {
             return Optional.of(new Finding(
                     KibanaReason.NameTaken,
-                    names + ": already exists and is not owned by this Kibana. If an earlier Kibana of this name left it,"
+                    names
+                            + ": already exists and is not owned by this Kibana. If an earlier Kibana of this name left it,"
                             + " take it over with the annotation " + Labels.ADOPT_ORPHANS + ": \"true\" on this Kibana."
                             + " Otherwise delete or rename it, or give the Kibana another name"));
         }
@@ -55,8 +56,7 @@ record KibanaOrphans(KibanaContext tools, Kibana kibana) {
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isConflict(e) && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 return Optional.of(new Finding(
-                        KibanaReason.Rejected,
-                        ApiErrors.failure(names, e).message()));
+                        KibanaReason.Rejected, ApiErrors.failure(names, e).message()));
             }
         }
         return Optional.of(new Finding(KibanaReason.Starting, "adopting " + names));
@@ -81,7 +81,9 @@ record KibanaOrphans(KibanaContext tools, Kibana kibana) {
     }
 
     private Optional<HasMetadata> cached(Class<? extends HasMetadata> kind, String name) {
-        return tools.objects().get(kind, kibana.getMetadata().getNamespace(), name).map(HasMetadata.class::cast);
+        return tools.objects()
+                .get(kind, kibana.getMetadata().getNamespace(), name)
+                .map(HasMetadata.class::cast);
     }
 
     /** The patch fails if the object is no longer the one in the cache. */
@@ -90,7 +92,9 @@ record KibanaOrphans(KibanaContext tools, Kibana kibana) {
                 "resourceVersion", orphan.getMetadata().getResourceVersion(),
                 "ownerReferences", Ownership.metadata(kibana, "").build().getOwnerReferences(),
                 "managedFields", managers(orphan));
-        tools.client().resource(orphan).patch(ServerSideApply.MERGE, Serialization.asJson(Map.of("metadata", metadata)));
+        tools.client()
+                .resource(orphan)
+                .patch(ServerSideApply.MERGE, Serialization.asJson(Map.of("metadata", metadata)));
     }
 
     /**
@@ -114,8 +118,9 @@ record KibanaOrphans(KibanaContext tools, Kibana kibana) {
                     .filter(entry -> Stream.of("/f:spec/f:selector", "/f:type")
                             .anyMatch(field -> !entry.path("fieldsV1").at(field).isMissingNode()))
                     .findFirst()
-                    .ifPresent(creator ->
-                            ((ObjectNode) creator).put("manager", Names.OPERATOR).put("operation", "Apply"));
+                    .ifPresent(creator -> ((ObjectNode) creator)
+                            .put("manager", Names.OPERATOR)
+                            .put("operation", "Apply"));
         }
         return managers;
     }

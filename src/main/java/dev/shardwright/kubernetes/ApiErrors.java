@@ -15,7 +15,8 @@ public final class ApiErrors {
 
     public static ApplyFailure failure(String object, KubernetesClientException e) {
         ApplyFailure.Kind kind = Rejection.is(e) ? ApplyFailure.Kind.Rejected : ApplyFailure.Kind.Transient;
-        return new ApplyFailure(kind, object, object + ": " + (Rejection.isOfAdoption(e) ? ADOPTION : Rejection.message(e)));
+        return new ApplyFailure(
+                kind, object, object + ": " + (Rejection.isOfAdoption(e) ? ADOPTION : Rejection.message(e)));
     }
 
     public static boolean isNotFound(KubernetesClientException e) {

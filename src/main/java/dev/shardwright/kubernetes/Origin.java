@@ -39,7 +39,9 @@ public final class Origin {
 
     /** Whether the work was started for an earlier resource, of which this one is a copy. */
     public static boolean isCopy(HasMetadata resource) {
-        return recorded(resource).filter(uid -> !uid.equals(resource.getMetadata().getUid())).isPresent();
+        return recorded(resource)
+                .filter(uid -> !uid.equals(resource.getMetadata().getUid()))
+                .isPresent();
     }
 
     /**

@@ -76,7 +76,8 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
     /** Changes annotations, if the resource has other values. A null removes one. */
     public void annotate(Map<String, String> annotations) {
         clock.check();
-        Map<String, String> before = Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> before =
+                Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
         if (annotations.entrySet().stream().anyMatch(a -> !Objects.equals(a.getValue(), before.get(a.getKey())))) {
             resource = store.annotate(resource, annotations);
         }

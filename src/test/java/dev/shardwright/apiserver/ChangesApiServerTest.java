@@ -171,7 +171,8 @@ class ChangesApiServerTest extends OperatorTest {
                 .addToAnnotations(mark, "true")
                 .endMetadata()
                 .build());
-        patiently().untilAsserted(() -> assertThat(Labels.annotation(claim("data", 0), mark)).isEmpty());
+        patiently().untilAsserted(() -> assertThat(Labels.annotation(claim("data", 0), mark))
+                .isEmpty());
         settle();
     }
 
@@ -189,7 +190,9 @@ class ChangesApiServerTest extends OperatorTest {
 
     @Test
     void emptyStorageClassNameMeansNoClass() {
-        create("es", SMALL.replace("[data], storage: {size: 1Gi}", "[data], storage: {size: 1Gi, storageClassName: ''}"));
+        create(
+                "es",
+                SMALL.replace("[data], storage: {size: 1Gi}", "[data], storage: {size: 1Gi, storageClassName: ''}"));
         patiently().until(() -> statefulSet("es-data") != null);
         settle();
         assertThat(Stream.of("es-data", "es-master").map(name -> statefulSet(name)

@@ -232,7 +232,8 @@ final class FakeSearch implements AutoCloseable {
     }
 
     private Answer putTemplate(String name, JsonNode body) {
-        return Answer.of(cluster.putMark(name, body.at("/_meta/shardwright_mark").asText()), done -> DONE);
+        return Answer.of(
+                cluster.putMark(name, body.at("/_meta/shardwright_mark").asText()), done -> DONE);
     }
 
     private static Answer ok(Object json) {
@@ -340,7 +341,8 @@ final class FakeSearch implements AutoCloseable {
         if (name.equals("_all")) {
             return Answer.of(
                     cluster.snapshots(repository),
-                    all -> Map.of("snapshots", all.stream().map(FakeSearch::info).toList()));
+                    all -> Map.of(
+                            "snapshots", all.stream().map(FakeSearch::info).toList()));
         }
         FakeSnapshot snapshot = cluster.snapshots.get(name);
         if (snapshot == null) {
@@ -436,10 +438,16 @@ final class FakeSearch implements AutoCloseable {
                                         .map(JsonNode::asText)));
                 yield Answer.of(cluster.putSettings(name, settings), done -> DONE);
             }
-            case "_close" -> Answer.of(
-                    cluster.close(name),
-                    done -> Map.of(
-                            "acknowledged", true, "shards_acknowledged", true, "indices", Map.of(name, Map.of("closed", true))));
+            case "_close" ->
+                Answer.of(
+                        cluster.close(name),
+                        done -> Map.of(
+                                "acknowledged",
+                                true,
+                                "shards_acknowledged",
+                                true,
+                                "indices",
+                                Map.of(name, Map.of("closed", true))));
             case "_recovery" -> Answer.of(cluster.recoveries(names), FakeSearch::recoveries);
             case "_refresh" -> Answer.of(cluster.refresh(name), done -> Map.of("_shards", SHARDS));
             case "_count" -> Answer.of(cluster.count(name), count -> Map.of("_shards", SHARDS, "count", count));

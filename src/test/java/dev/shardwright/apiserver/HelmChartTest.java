@@ -116,8 +116,9 @@ class HelmChartTest {
         Map<String, JsonNode> actual =
                 objects(template(4, "--set=permissions." + value + "=true", "--namespace=shardwright-system"));
         actual.keySet()
-                .removeAll(objects(server.kubectl("kustomize", "deploy/manifests").output())
-                        .keySet());
+                .removeAll(
+                        objects(server.kubectl("kustomize", "deploy/manifests").output())
+                                .keySet());
         actual.values().forEach(object -> ((ObjectNode) object.get("metadata")).remove("labels"));
         assertThat(actual)
                 .isNotEmpty()

@@ -328,7 +328,8 @@ class KibanaApiServerTest extends OperatorTest {
     @Test
     void isPutBackAloneAndNeitherDowngradesNorUpgradesWithoutASnapshot() {
         repository();
-        secret("kb-encryption-keys", KeysRule.NAMES.stream().collect(Collectors.toMap(key -> key, key -> "k".repeat(32))));
+        secret("kb-encryption-keys", KeysRule.NAMES.stream().collect(Collectors.toMap(key -> key, key -> "k"
+                .repeat(32))));
         savedObjects(".kibana_8.7.0_001", ".kibana", ".kibana_8.18.0");
         savedObjects(".kibana_9.5.0_001"); // of a migration that failed
         apply("version: 8.17.0");
@@ -356,7 +357,8 @@ class KibanaApiServerTest extends OperatorTest {
         Pod without = pod.patch(
                 PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": {\"" + key + "\": null}}}");
         assertThat(without.getMetadata().getAnnotations()).doesNotContainKey(key);
-        patiently().untilAsserted(() -> assertThat(pod.get().getMetadata().getAnnotations()).containsEntry(key, "data,logs,tmp"));
+        patiently().untilAsserted(() -> assertThat(pod.get().getMetadata().getAnnotations())
+                .containsEntry(key, "data,logs,tmp"));
         assertThat(deployment().getMetadata().getGeneration()).isEqualTo(1);
     }
 

@@ -3,15 +3,15 @@ package dev.shardwright.apiserver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -404,12 +404,17 @@ class KubectlPluginTest {
         assertThat(claim("es-node-0").getAnnotations()).containsEntry(Labels.REPLACE_VOLUME, "true");
         assertThat(claim("es-node-0").getDeletionTimestamp()).isNull();
 
-        assertThat(plugin("replace-volume", "es", "es-node-1").output()).contains("Deleted the volume claim data-es-node-1");
+        assertThat(plugin("replace-volume", "es", "es-node-1").output())
+                .contains("Deleted the volume claim data-es-node-1");
         assertThat(claim("es-node-1").getDeletionTimestamp()).isNotNull();
     }
 
     private ObjectMeta claim(String node) {
-        return client.persistentVolumeClaims().inNamespace(namespace).withName("data-" + node).get().getMetadata();
+        return client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName("data-" + node)
+                .get()
+                .getMetadata();
     }
 
     @Test

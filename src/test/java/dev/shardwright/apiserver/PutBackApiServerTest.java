@@ -35,16 +35,19 @@ class PutBackApiServerTest extends BackupTest {
         becomes(Snapshot.class, "first", "Succeeded", "True Completed", "42 documents", "No new snapshot was taken");
         becomes(Restore.class, "back", "Succeeded", "True AlreadyRestored");
         assertThat(search.snapshots()).isEqualTo(snapshots);
-        assertThat(Ownership.by(get(Snapshot.class, "first"), get(ConfigMap.class, "first-counts"))).isTrue();
+        assertThat(Ownership.by(get(Snapshot.class, "first"), get(ConfigMap.class, "first-counts")))
+                .isTrue();
 
         delete(Restore.class, "back");
         make("Restore", "back", ROLL_BACK);
         becomes(Restore.class, "back", "Succeeded", "True AlreadyRestored");
-        search.change(cluster -> assertThat(cluster.indices.get("logs").documents).containsKey("new"));
+        search.change(
+                cluster -> assertThat(cluster.indices.get("logs").documents).containsKey("new"));
 
         make("Restore", "again", ROLL_BACK);
         becomes(Restore.class, "again", "Succeeded", "True Verified");
-        search.change(cluster -> assertThat(cluster.indices.get("logs").documents).doesNotContainKey("new"));
+        search.change(
+                cluster -> assertThat(cluster.indices.get("logs").documents).doesNotContainKey("new"));
 
         make("Restore", "failing", "snapshotRef: {name: first}");
         becomes(Restore.class, "failing", "Stalled", "True IndexConflict");

@@ -29,7 +29,8 @@ class QualityOfServiceTest {
                 nodePools:
                 - {name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}, resources: %s}
                 """.formatted(resources));
-        PodTemplateSpec template = Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
+        PodTemplateSpec template = Fixtures.revision(
+                        cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
                 .template();
         KubernetesClient client = ApiServer.shared().client();
         String namespace = ApiServer.shared().newNamespace();

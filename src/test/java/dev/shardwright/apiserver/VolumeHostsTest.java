@@ -17,15 +17,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whether the host of a volume exists, as a real API server says. */
 class VolumeHostsTest {
-    private static final String HOSTNAME = "[{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [HOST]}]}]";
+    private static final String HOSTNAME =
+            "[{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [HOST]}]}]";
 
     private final ApiServer server = ApiServer.shared();
     private final KubernetesClient client = server.client();
     private final String name = server.newNamespace();
     private final SettableClock clock = new SettableClock();
     private final PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder()
-            .withNewMetadata().withUid("claim").endMetadata()
-            .withNewSpec().withVolumeName(name).endSpec()
+            .withNewMetadata()
+            .withUid("claim")
+            .endMetadata()
+            .withNewSpec()
+            .withVolumeName(name)
+            .endSpec()
             .build();
     private VolumeHostWatch watch = watchOf(client);
     private Instant now = Fixtures.NOW;
@@ -117,7 +122,6 @@ class VolumeHostsTest {
                 apiVersion: v1
                 kind: Node
                 metadata: {name: %s, labels: {test: %s, kubernetes.io/hostname: %s}}
-                """.formatted(node, name, hostname))
-                .create();
+                """.formatted(node, name, hostname)).create();
     }
 }

@@ -113,7 +113,11 @@ class ArgoCdTest {
     /** A reason that is renamed must be renamed here too. */
     @Test
     void theReasonsExist() throws IOException {
-        List<String> reasons = Stream.of(ConditionReason.values(), SnapshotReason.values(), KibanaReason.values(), LifecycleReason.values())
+        List<String> reasons = Stream.of(
+                        ConditionReason.values(),
+                        SnapshotReason.values(),
+                        KibanaReason.values(),
+                        LifecycleReason.values())
                 .flatMap(Arrays::stream)
                 .map(Enum::name)
                 .toList();

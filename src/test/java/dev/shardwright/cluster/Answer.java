@@ -280,9 +280,11 @@ public final class Answer {
 
     public ElasticsearchFacts facts() {
         Instant now = Fixtures.NOW;
-        int initializing = (int) shards.stream().filter(c -> c.state() == ShardCopy.State.INITIALIZING).count();
-        ClusterHealth counters =
-                new ClusterHealth("es", health, false, nodes.size(), nodes.size(), shards.size(), 0, initializing, 0, 0, 0);
+        int initializing = (int) shards.stream()
+                .filter(c -> c.state() == ShardCopy.State.INITIALIZING)
+                .count();
+        ClusterHealth counters = new ClusterHealth(
+                "es", health, false, nodes.size(), nodes.size(), shards.size(), 0, initializing, 0, 0, 0);
         return Fixtures.facts(new Known(
                 now.minus(age),
                 "es",
@@ -293,7 +295,13 @@ public final class Answer {
                 new Votes(voters, exclusions),
                 counters,
                 detailsAge.map(old -> new Details(
-                        now.minus(old), shards, indices, new ClusterSettings(settings, temporaryAwareness, persistentAwareness), disks, shutdowns, took)),
+                        now.minus(old),
+                        shards,
+                        indices,
+                        new ClusterSettings(settings, temporaryAwareness, persistentAwareness),
+                        disks,
+                        shutdowns,
+                        took)),
                 writeBlocks,
                 explanation));
     }

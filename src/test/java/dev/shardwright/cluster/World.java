@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -11,6 +10,7 @@ import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observation.CreationFailure;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
@@ -86,7 +86,8 @@ public final class World {
 
     /** A data pool that is not in the spec. */
     public static NodePool poolNamed(String name) {
-        return new NodePool(name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null, null), null, null, null);
+        return new NodePool(
+                name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null, null), null, null, null);
     }
 
     /** Adds the StatefulSets of the spec and their revisions. Their controller has observed them. */
@@ -308,7 +309,8 @@ public final class World {
                 List.copyOf(configMaps),
                 List.copyOf(revisions),
                 Map.copyOf(secrets),
-                Map.copyOf(zones), Map.copyOf(volumeHosts),
+                Map.copyOf(zones),
+                Map.copyOf(volumeHosts),
                 facts,
                 OptionalInt.empty(),
                 change,

@@ -55,7 +55,10 @@ class PriceFileTest {
                 arguments("has no prices", "# prices\n# follow\n", UTF_8),
                 arguments("has no prices", "---\nnull\n", UTF_8),
                 arguments("line 1: lists or fields are nested too deeply", "[".repeat(100_000), UTF_8),
-                arguments("line 2: a no-break space (U+00A0) after 'nodeHour:'", "selfManaged:\n  nodeHour:\u00A01", UTF_8),
+                arguments(
+                        "line 2: a no-break space (U+00A0) after 'nodeHour:'",
+                        "selfManaged:\n  nodeHour:\u00A01",
+                        UTF_8),
                 arguments("line 1: a no-break space (U+00A0) after 'selfManaged:'", "selfManaged:\u00A0{}", UTF_8),
                 arguments("line 2: a no-break space (U+00A0) at the start", "selfManaged:\n\u00A0 nodeHour: 1", UTF_8),
                 arguments("line 1: a zero width space (U+200B)", "selfManaged\u200B: {nodeHour: 1}", UTF_8),

@@ -107,8 +107,12 @@ class HttpElasticsearchTest {
         String blocks = """
                 {"blocks": {"global": {"1": {"retryable": true}, "6": {"retryable": false}},
                   "indices": {".ds-logs": {"12": {"retryable": false}}, "closed": {"4": {"retryable": false}}}},""";
-        try (TestServer server = TestServer.plain().answers(200, blocks + Answers.VIEW.strip().substring(1))) {
-            assertThat(open(NO_DEADLINE, server.endpoint("es")).view().asOptional().map(ClusterView::writeBlocks))
+        try (TestServer server =
+                TestServer.plain().answers(200, blocks + Answers.VIEW.strip().substring(1))) {
+            assertThat(open(NO_DEADLINE, server.endpoint("es"))
+                            .view()
+                            .asOptional()
+                            .map(ClusterView::writeBlocks))
                     .contains(new WriteBlocks(List.of(".ds-logs"), List.of("cluster.blocks.read_only")));
         }
     }

@@ -29,7 +29,9 @@ class HttpMarksTest extends OneDataServerTest {
     @Test
     void onlyAnEmptyListMeansThatThereAreNone() {
         server.answers(exchange -> TestServer.send(
-                exchange, 200, server.sent().getLast().contains("filter_path") ? "{}" : "{\"component_templates\":[]}"));
+                exchange,
+                200,
+                server.sent().getLast().contains("filter_path") ? "{}" : "{\"component_templates\":[]}"));
         assertThat(acceptedValue(api.marks())).isEmpty();
 
         server.answers(200, "{}");

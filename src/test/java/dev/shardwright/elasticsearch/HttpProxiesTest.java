@@ -93,9 +93,12 @@ class HttpProxiesTest {
 
     @Test
     void eachSchemeHasItsVariableAndUpperCaseComesFirst() {
-        Map<String, String> all = Map.of("HTTPS_PROXY", "a:1", "https_proxy", "b:1", "HTTP_PROXY", "", "http_proxy", "c:1");
-        assertThat(proxy(all, "es.example.org", true).orElseThrow().host().getHostName()).isEqualTo("a");
-        assertThat(proxy(all, "es.example.org", false).orElseThrow().host().getHostName()).isEqualTo("c");
+        Map<String, String> all =
+                Map.of("HTTPS_PROXY", "a:1", "https_proxy", "b:1", "HTTP_PROXY", "", "http_proxy", "c:1");
+        assertThat(proxy(all, "es.example.org", true).orElseThrow().host().getHostName())
+                .isEqualTo("a");
+        assertThat(proxy(all, "es.example.org", false).orElseThrow().host().getHostName())
+                .isEqualTo("c");
         assertThat(proxy(Map.of("HTTP_PROXY", "c:1"), "es.example.org", true)).isEmpty();
     }
 }

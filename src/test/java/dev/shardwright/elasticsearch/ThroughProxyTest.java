@@ -29,7 +29,8 @@ class ThroughProxyTest {
 
     private void start(boolean tls, String password) throws Exception {
         server = tls
-                ? TestServer.tls(authority.issue(new LeafRequest("es", List.of(HOST), List.of()), now, Duration.ofDays(1)))
+                ? TestServer.tls(
+                        authority.issue(new LeafRequest("es", List.of(HOST), List.of()), now, Duration.ofDays(1)))
                 : TestServer.plain();
         server.answers(200, SnapshotAnswers.IDENTITY_OPENSEARCH);
         proxy = new RecordingProxy("ops:p@ss", server.endpoint(HOST).port());
@@ -75,7 +76,8 @@ class ThroughProxyTest {
     @Test
     void theAddressOfAPodIsNeverSentToTheProxy() throws Exception {
         start(true, "p%40ss");
-        assertThat(ask(new Target(List.of(server.endpoint(HOST)), true, JOE, trust, "")).asOptional())
+        assertThat(ask(new Target(List.of(server.endpoint(HOST)), true, JOE, trust, ""))
+                        .asOptional())
                 .isPresent();
         assertThat(proxy.passed()).isEmpty();
     }

@@ -32,7 +32,8 @@ class LifecyclePutBackTest {
 
             int last = request;
             world.operator.outcomes = receiver -> {
-                if (world.operator.requests == last && world.resource.getMetadata().getUid().equals("uid-of-old")) {
+                if (world.operator.requests == last
+                        && world.resource.getMetadata().getUid().equals("uid-of-old")) {
                     world.putBack(how);
                     return SimulatedOperator.RequestOutcome.KilledAfter;
                 }

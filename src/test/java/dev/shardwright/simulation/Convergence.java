@@ -60,7 +60,10 @@ public final class Convergence {
         } else {
             convergence.nodes();
             convergence.volumes();
-            world.elasticsearch().routing().shards().forEach(s -> convergence.addIf(s.active().findAny().isEmpty(), s + " is missing"));
+            world.elasticsearch()
+                    .routing()
+                    .shards()
+                    .forEach(s -> convergence.addIf(s.active().findAny().isEmpty(), s + " is missing"));
         }
         return convergence.differences;
     }
@@ -133,11 +136,11 @@ public final class Convergence {
         for (NodePool pool : world.resource().live().getSpec().nodePools()) {
             for (int i = 0; i < pool.replicas(); i++) {
                 String claim = Names.claim(Names.node(SimResource.NAME, pool.name(), i));
-                Optional<Quantity> size = world.store()
-                        .get(PersistentVolumeClaim.class, claim)
-                        .flatMap(StorageClass::capacity);
+                Optional<Quantity> size =
+                        world.store().get(PersistentVolumeClaim.class, claim).flatMap(StorageClass::capacity);
                 addIf(
-                        !size.equals(Optional.of(world.storage().capacityFor(new Quantity(pool.storage().size())))),
+                        !size.equals(Optional.of(world.storage()
+                                .capacityFor(new Quantity(pool.storage().size())))),
                         claim + " has " + size + ", wanted " + pool.storage().size());
             }
         }

@@ -246,7 +246,8 @@ class GuaranteesTest {
                         empty,
                         false,
                         List.of("es-master-0"),
-                        Optional.empty(), Map.of()));
+                        Optional.empty(),
+                        Map.of()));
         assertBroken("OneBootstrap", () -> advance(5_000));
     }
 

@@ -54,7 +54,10 @@ final class HostIncidents {
         loseForGood(story, host);
         story.loop.advance(4 * MINUTE);
         if (world.elasticsearch().liveMembers().size() < good.totalReplicas()) {
-            throw new Violation("PodsStartOnNewHosts", "in the state " + state + " only these run: " + world.elasticsearch().liveMembers());
+            throw new Violation(
+                    "PodsStartOnNewHosts",
+                    "in the state " + state + " only these run: "
+                            + world.elasticsearch().liveMembers());
         }
         world.edit(good);
         if (state == State.OPERATOR_DOWN) {
@@ -102,7 +105,9 @@ final class HostIncidents {
         boolean replaces = withLocalVolumes(story, 85);
         story.disturbOperator();
         List<String> lost = new ArrayList<>();
-        for (int i = story.random.pick(List.of(1, 1, 2)); i > 0 && !world.elasticsearch().liveMembers().isEmpty(); i--) {
+        for (int i = story.random.pick(List.of(1, 1, 2));
+                i > 0 && !world.elasticsearch().liveMembers().isEmpty();
+                i--) {
             lost.add(story.usedHost());
             world.hosts().addBeside(lost.getLast());
             loseForGood(story, lost.getLast());
@@ -136,12 +141,15 @@ final class HostIncidents {
         World world = story.world;
         story.begin();
         story.maybeChange(30);
-        List<String> hosts = Stream.of(story.usedHost(), story.usedHost()).distinct().toList();
+        List<String> hosts =
+                Stream.of(story.usedHost(), story.usedHost()).distinct().toList();
         hosts.forEach(world.hosts()::addBeside);
         hosts.forEach(world.hosts()::close);
         long end = world.clock().now() + 5 * MINUTE;
         while (world.clock().now() < end
-                && !story.injector.evict(hosts.stream().flatMap(host -> world.kubelets().on(host).stream()).toList())) {
+                && !story.injector.evict(hosts.stream()
+                        .flatMap(host -> world.kubelets().on(host).stream())
+                        .toList())) {
             story.loop.advance(RETRY);
         }
     }
@@ -150,7 +158,9 @@ final class HostIncidents {
     static void nodesOfEarlierOperator(IncidentStory story) {
         World world = story.world;
         ElasticCluster first = world.resource().live();
-        story.spec().nodePools().forEach(pool -> world.kubelets().isOfEarlierOperator(PodInputs.of(first, pool, OptionalInt.empty()).revision()));
+        story.spec().nodePools().forEach(pool -> world.kubelets()
+                .isOfEarlierOperator(
+                        PodInputs.of(first, pool, OptionalInt.empty()).revision()));
         story.begin();
         story.disturbOperator();
         story.maybeChange(100);
@@ -177,6 +187,8 @@ final class HostIncidents {
     private static boolean othersHaveEverything(World world) {
         SimElasticsearch es = world.elasticsearch();
         return es.votes().isMajority(es.liveMembers().stream().map(EsNode::id).toList())
-                && es.routing().shards().stream().allMatch(s -> s.active().flatMap(c -> c.node().stream()).anyMatch(es::isAlive));
+                && es.routing().shards().stream()
+                        .allMatch(
+                                s -> s.active().flatMap(c -> c.node().stream()).anyMatch(es::isAlive));
     }
 }

@@ -68,7 +68,8 @@ class IncidentGuaranteesTest {
     @Test
     void aClusterIsNotOfferedTwice() {
         world.resource().putBack();
-        assertBroken("NothingRepeated:", () -> world.kubernetes().apply(ConfigMaps.bootstrap(world.resource().live(), List.of("es-master-0"))));
+        assertBroken("NothingRepeated:", () -> world.kubernetes()
+                .apply(ConfigMaps.bootstrap(world.resource().live(), List.of("es-master-0"))));
     }
 
     @ParameterizedTest
@@ -76,7 +77,8 @@ class IncidentGuaranteesTest {
     void evictionsLeaveACopyAndAMajority(String pool, String message) {
         world.store().list(PodDisruptionBudget.class).forEach(world.store()::remove);
         injector.evict(List.of(pod("es-" + pool + "-0")));
-        assertBroken("EvictionsSafe: es-" + pool + "-1 " + message, () -> injector.evict(List.of(pod("es-" + pool + "-1"))));
+        assertBroken(
+                "EvictionsSafe: es-" + pool + "-1 " + message, () -> injector.evict(List.of(pod("es-" + pool + "-1"))));
     }
 
     @Test
@@ -123,8 +125,11 @@ class IncidentGuaranteesTest {
     }
 
     private void assertDeletionIsRefused(String why) {
-        PersistentVolumeClaim claim = world.store().get(PersistentVolumeClaim.class, "data-es-data-0").orElseThrow();
-        assertThatThrownBy(() -> world.kubernetes().delete(claim)).hasMessageStartingWith("OnlyLostVolumesDeleted:").hasMessageContaining(why);
+        PersistentVolumeClaim claim =
+                world.store().get(PersistentVolumeClaim.class, "data-es-data-0").orElseThrow();
+        assertThatThrownBy(() -> world.kubernetes().delete(claim))
+                .hasMessageStartingWith("OnlyLostVolumesDeleted:")
+                .hasMessageContaining(why);
     }
 
     private void index(String name, int replicas) {

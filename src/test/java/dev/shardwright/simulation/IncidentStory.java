@@ -22,8 +22,14 @@ final class IncidentStory {
     private static final long PERSON_COMES = 25 * MINUTE;
 
     /** The changes that add, remove or restart nodes, and that a user does not revert. */
-    static final List<Edit> CHANGES =
-            List.of(Edit.SCALE_UP, Edit.SCALE_DOWN, Edit.ADD_POOL, Edit.RENAME_POOL, Edit.SPLIT_POOL, Edit.RESTART, Edit.POOL_CONFIG);
+    static final List<Edit> CHANGES = List.of(
+            Edit.SCALE_UP,
+            Edit.SCALE_DOWN,
+            Edit.ADD_POOL,
+            Edit.RENAME_POOL,
+            Edit.SPLIT_POOL,
+            Edit.RESTART,
+            Edit.POOL_CONFIG);
 
     final World world;
     final EventLoop loop;
@@ -48,7 +54,15 @@ final class IncidentStory {
         Incident incident = Incident.values()[Math.floorMod(seed / ONE_IN, Incident.values().length)];
         return Simulation.Result.of(story.world, () -> {
             story.world.trace().count(incident);
-            story.world.trace().log("story", incident, ": ", story.spec().nodePools(), ", ", story.spec().placement());
+            story.world
+                    .trace()
+                    .log(
+                            "story",
+                            incident,
+                            ": ",
+                            story.spec().nodePools(),
+                            ", ",
+                            story.spec().placement());
             incident.happenIn(story);
             story.loop.end();
         });
@@ -68,11 +82,21 @@ final class IncidentStory {
         }
         world.operator().start();
         loop.settle();
-        long data = world.elasticsearch().liveMembers().stream().filter(EsNode::holdsShards).count();
+        long data = world.elasticsearch().liveMembers().stream()
+                .filter(EsNode::holdsShards)
+                .count();
         for (int i = random.between(1, 2); i > 0; i--) {
             int replicas = (int) Math.min(data - 1, random.pick(List.of(0, 1, 1, 1, 1, 2)));
-            world.elasticsearch().routing().create(new Index(
-                    "index-" + i, random.between(1, 3), replicas, false, 7_172_999, random.between(1, 60) * 1_000_000L, Map.of()));
+            world.elasticsearch()
+                    .routing()
+                    .create(new Index(
+                            "index-" + i,
+                            random.between(1, 3),
+                            replicas,
+                            false,
+                            7_172_999,
+                            random.between(1, 60) * 1_000_000L,
+                            Map.of()));
         }
         BuiltInIndices.create(world, true);
         loop.advance(MINUTE / 2);
@@ -84,7 +108,14 @@ final class IncidentStory {
     void change(List<Edit> edits) {
         Edit edit = random.pick(edits);
         ElasticClusterSpec next = edit.of(spec(), random);
-        world.trace().log("user", edit, ": ", next.nodePools().stream().map(p -> p.name() + "=" + p.replicas()).toList());
+        world.trace()
+                .log(
+                        "user",
+                        edit,
+                        ": ",
+                        next.nodePools().stream()
+                                .map(p -> p.name() + "=" + p.replicas())
+                                .toList());
         world.edit(next);
     }
 
@@ -113,7 +144,9 @@ final class IncidentStory {
         boolean attentive = random.percent(75);
         long end = world.clock().now() + PERSON_COMES;
         loop.advance(MINUTE);
-        while (world.clock().now() < end && !(attentive && isNamed()) && !loop.until(MINUTE).isEmpty()) {
+        while (world.clock().now() < end
+                && !(attentive && isNamed())
+                && !loop.until(MINUTE).isEmpty()) {
             User.read(world);
         }
         world.circumstances().forget();
@@ -121,7 +154,10 @@ final class IncidentStory {
     }
 
     private boolean isNamed() {
-        return world.resource().condition("Stalled", "True").filter(c -> world.circumstances().isNamedIn(c.getMessage())).isPresent();
+        return world.resource()
+                .condition("Stalled", "True")
+                .filter(c -> world.circumstances().isNamedIn(c.getMessage()))
+                .isPresent();
     }
 
     /** The cluster must reach its spec without a person, and must not call for one. */
@@ -135,7 +171,8 @@ final class IncidentStory {
     /** A random host that has a pod. */
     String usedHost() {
         return random.pick(world.hosts().zones().keySet().stream()
-                .filter(host -> world.hosts().isUp(host) && !world.kubelets().on(host).isEmpty())
+                .filter(host ->
+                        world.hosts().isUp(host) && !world.kubelets().on(host).isEmpty())
                 .toList());
     }
 }

@@ -62,7 +62,8 @@ final class PutBackIncidents {
         story.maybeChange(70);
         world.operator().stop();
         world.trace().log("user", "PUTS THE RESOURCE BACK");
-        children(world).forEach(child -> world.store().update(child, c -> c.getMetadata().setOwnerReferences(List.of())));
+        children(world).forEach(child -> world.store()
+                .update(child, c -> c.getMetadata().setOwnerReferences(List.of())));
         world.resource().putBack();
         story.disturbOperator();
         resume(story);
@@ -95,7 +96,11 @@ final class PutBackIncidents {
 
     private static void restore(World world, List<Volume> content) {
         content.forEach(volume -> world.volumes()
-                .bringBack(volume, world.store().get(PersistentVolumeClaim.class, Names.claim(volume.node())).orElseThrow()));
+                .bringBack(
+                        volume,
+                        world.store()
+                                .get(PersistentVolumeClaim.class, Names.claim(volume.node()))
+                                .orElseThrow()));
     }
 
     /** The operator starts. A minute later, the user allows it to adopt the objects without an owner. */
@@ -108,6 +113,8 @@ final class PutBackIncidents {
     }
 
     private static List<HasMetadata> children(World world) {
-        return CHILDREN.stream().<HasMetadata>flatMap(kind -> world.store().list(kind).stream()).toList();
+        return CHILDREN.stream()
+                .<HasMetadata>flatMap(kind -> world.store().list(kind).stream())
+                .toList();
     }
 }

@@ -22,7 +22,10 @@ final class SettingIncidents {
     static void leftBehind(IncidentStory story) {
         World world = story.world;
         story.begin();
-        String node = story.random.pick(world.elasticsearch().liveMembers().stream().filter(EsNode::holdsShards).map(EsNode::name).toList());
+        String node = story.random.pick(world.elasticsearch().liveMembers().stream()
+                .filter(EsNode::holdsShards)
+                .map(EsNode::name)
+                .toList());
         Setting setting = story.random.pick(List.of(
                 new Setting("enable", "none", "all", "allocation.enable"),
                 new Setting("enable", "primaries", "all", "allocation.enable"),

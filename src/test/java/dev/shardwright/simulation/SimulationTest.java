@@ -75,11 +75,13 @@ class SimulationTest {
     }
 
     private static void check(LongStream seeds, LongFunction<Story> stories) {
-        check(seeds, seed -> run(seed, stories.apply(seed)), seed -> MinimizedStory.of(seed, stories.apply(seed)).toString());
+        check(seeds, seed -> run(seed, stories.apply(seed)), seed -> MinimizedStory.of(seed, stories.apply(seed))
+                .toString());
     }
 
     /** Returns how often each change, fault and incident has occurred. */
-    private static Map<Enum<?>, Integer> check(LongStream seeds, LongFunction<Simulation.Result> stories, LongFunction<String> report) {
+    private static Map<Enum<?>, Integer> check(
+            LongStream seeds, LongFunction<Simulation.Result> stories, LongFunction<String> report) {
         Map<Enum<?>, Integer> happened = new ConcurrentHashMap<>();
         Optional<Long> failed = seeds.parallel()
                 .filter(seed -> {

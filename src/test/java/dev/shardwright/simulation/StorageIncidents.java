@@ -33,8 +33,13 @@ final class StorageIncidents {
 
     /** Volumes do not grow. A person takes the size back, stops the nodes for a moment, or repairs the storage. */
     static void resizeFails(IncidentStory story) {
-        StorageClass.Growth growth = setGrowth(story, List.of(
-                StorageClass.Growth.FAILING, StorageClass.Growth.INFEASIBLE, StorageClass.Growth.OFFLINE, StorageClass.Growth.NOT_EXPANDABLE));
+        StorageClass.Growth growth = setGrowth(
+                story,
+                List.of(
+                        StorageClass.Growth.FAILING,
+                        StorageClass.Growth.INFEASIBLE,
+                        StorageClass.Growth.OFFLINE,
+                        StorageClass.Growth.NOT_EXPANDABLE));
         story.begin();
         ElasticClusterSpec small = story.spec();
         story.disturbOperator();

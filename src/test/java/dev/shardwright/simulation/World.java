@@ -189,7 +189,9 @@ public final class World {
     /** The members that run, and whose pods are not being deleted. */
     public List<EsNode> stayingMembers() {
         return elasticsearch.liveMembers().stream()
-                .filter(node -> store.get(Pod.class, node.name()).filter(pod -> pod.getMetadata().getDeletionTimestamp() != null).isEmpty())
+                .filter(node -> store.get(Pod.class, node.name())
+                        .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
+                        .isEmpty())
                 .toList();
     }
 

@@ -180,18 +180,23 @@ public final class Cluster {
 
     /** The UID of each volume claim, by its name. */
     public Map<String, String> claimUids() {
-        return claims().stream()
-                .collect(Collectors.toMap(c -> c.getMetadata().getName(), c -> c.getMetadata().getUid()));
+        return claims().stream().collect(Collectors.toMap(c -> c.getMetadata().getName(), c -> c.getMetadata()
+                .getUid()));
     }
 
     /** Waits until a claim of this name exists that does not have this UID. */
     public void awaitNewClaim(String claim, String oldUid, Duration atMost) {
-        Waiting.until("a new claim " + claim, atMost, this::progress, () -> !oldUid.equals(claimUids().getOrDefault(claim, oldUid)));
+        Waiting.until(
+                "a new claim " + claim,
+                atMost,
+                this::progress,
+                () -> !oldUid.equals(claimUids().getOrDefault(claim, oldUid)));
     }
 
     /** The full DNS name of its Service, with the domain that the kubelet has given to its pods. */
     public String serviceName() {
-        String suffix = Stream.of(file(Pods.name(pods().getFirst()), "/etc/resolv.conf").split("\\s+", -1))
+        String suffix = Stream.of(
+                        file(Pods.name(pods().getFirst()), "/etc/resolv.conf").split("\\s+", -1))
                 .filter(word -> word.startsWith(namespace.name() + ".svc."))
                 .findFirst()
                 .orElseThrow();
@@ -200,7 +205,12 @@ public final class Cluster {
 
     /** The names of the pods to which its Service sends new connections. */
     public List<String> endpoints() {
-        return namespace.client().discovery().v1().endpointSlices().inNamespace(namespace.name())
+        return namespace
+                .client()
+                .discovery()
+                .v1()
+                .endpointSlices()
+                .inNamespace(namespace.name())
                 .withLabel("kubernetes.io/service-name", Names.httpService(name))
                 .list()
                 .getItems()

@@ -31,7 +31,8 @@ public final class ClusterManifest {
     /** Loads a file from src/e2e/resources/clusters. Its nodes stop without a delay, which saves time. */
     public static ClusterManifest load(String name) {
         return parse(Template.fill(
-                "clusters/" + name + ".yaml", Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)))
+                        "clusters/" + name + ".yaml",
+                        Map.of("VERSION", AVAILABLE.newest(), "MEMORY", NodeMemory.LIMIT)))
                 .withStopDelay(Duration.ZERO);
     }
 

@@ -39,13 +39,21 @@ public final class Drain implements AutoCloseable {
                 .withNamespace(pod.getMetadata().getNamespace())
                 .withName(Pods.name(pod))
                 .endMetadata()
-                .withDeleteOptions(new DeleteOptionsBuilder().withNewPreconditions().withUid(Pods.uid(pod)).endPreconditions().build())
+                .withDeleteOptions(new DeleteOptionsBuilder()
+                        .withNewPreconditions()
+                        .withUid(Pods.uid(pod))
+                        .endPreconditions()
+                        .build())
                 .build();
         // By default, the client repeats a refused request for minutes.
         RequestConfig once = new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
                 .withRequestRetryBackoffLimit(0)
                 .build();
-        return client.newClient(once).adapt(KubernetesClient.class).pods().resource(pod).evict(eviction);
+        return client.newClient(once)
+                .adapt(KubernetesClient.class)
+                .pods()
+                .resource(pod)
+                .evict(eviction);
     }
 
     /** Asks until the eviction is allowed. */
@@ -55,7 +63,8 @@ public final class Drain implements AutoCloseable {
 
     /** Evicts those of the pods that are on this host, and waits until they are gone. */
     public void remove(List<Pod> pods) {
-        List<Pod> here = pods.stream().filter(pod -> host.equals(Pods.host(pod))).toList();
+        List<Pod> here =
+                pods.stream().filter(pod -> host.equals(Pods.host(pod))).toList();
         here.forEach(this::evict);
         here.forEach(this::awaitGone);
     }
@@ -68,7 +77,14 @@ public final class Drain implements AutoCloseable {
     }
 
     private String budgets(Pod pod) {
-        return client.policy().v1().podDisruptionBudget().inNamespace(pod.getMetadata().getNamespace()).list().getItems().stream()
+        return client
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(pod.getMetadata().getNamespace())
+                .list()
+                .getItems()
+                .stream()
                 .map(b -> b.getMetadata().getName() + " allows " + b.getStatus().getDisruptionsAllowed())
                 .collect(Collectors.joining(", "));
     }

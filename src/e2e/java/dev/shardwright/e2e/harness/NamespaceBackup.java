@@ -75,27 +75,35 @@ public final class NamespaceBackup {
 
     private static ObjectNode stripped(Class<?> kind, GenericKubernetesResource object) {
         ObjectNode copy = Serialization.unmarshal(Serialization.asJson(object), ObjectNode.class);
-        copy.put("apiVersion", HasMetadata.getApiVersion(kind)).put("kind", HasMetadata.getKind(kind)).remove("status");
+        copy.put("apiVersion", HasMetadata.getApiVersion(kind))
+                .put("kind", HasMetadata.getKind(kind))
+                .remove("status");
         copy.withObject("/metadata").retain("name", "namespace", "labels", "annotations", "finalizers");
         if (kind == Service.class && !copy.at("/spec/clusterIP").asText().equals("None")) {
             copy.withObject("/spec").remove(List.of("clusterIP", "clusterIPs"));
         }
         if (kind == PersistentVolumeClaim.class) {
-            copy.withObject("/metadata/annotations").remove(List.of("pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller"));
+            copy.withObject("/metadata/annotations")
+                    .remove(List.of("pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller"));
         }
         return copy;
     }
 
     /** Deletes the namespace, and restores it. The volumes keep all that was written until then. */
     public void putBackWithVolumes() {
-        List<String> volumes = claims().map(claim -> claim.at("/spec/volumeName").asText()).toList();
+        List<String> volumes =
+                claims().map(claim -> claim.at("/spec/volumeName").asText()).toList();
         volumes.forEach(volume -> patchVolume(volume, "{\"persistentVolumeReclaimPolicy\": \"Retain\"}"));
         namespace.recreate();
         for (String volume : volumes) {
             // The volume stays reserved for a claim of the same name.
             patchVolume(volume, "{\"claimRef\": {\"uid\": null, \"resourceVersion\": null}}");
             Waiting.until("volume " + volume + " available", Duration.ofMinutes(1), () -> "", () -> "Available"
-                    .equals(client.persistentVolumes().withName(volume).require().getStatus().getPhase()));
+                    .equals(client.persistentVolumes()
+                            .withName(volume)
+                            .require()
+                            .getStatus()
+                            .getPhase()));
             patchVolume(volume, "{\"persistentVolumeReclaimPolicy\": \"Delete\"}");
         }
         objects.forEach(this::create);
@@ -127,7 +135,9 @@ public final class NamespaceBackup {
     }
 
     private void patchVolume(String volume, String spec) {
-        client.persistentVolumes().withName(volume).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
+        client.persistentVolumes()
+                .withName(volume)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
     }
 
     /** Like Velero, it skips an object that Kubernetes or the operator has already created. */
@@ -135,7 +145,10 @@ public final class NamespaceBackup {
         try {
             if (is(ControllerRevision.class, object)) {
                 // Its data is stored byte by byte. With an apply, it is encoded by Go, as it is by Velero.
-                client.resource(object.toString()).fieldManager("velero").forceConflicts().serverSideApply();
+                client.resource(object.toString())
+                        .fieldManager("velero")
+                        .forceConflicts()
+                        .serverSideApply();
             } else {
                 client.resource(object.toString()).create();
             }

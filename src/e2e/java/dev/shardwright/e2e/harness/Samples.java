@@ -28,7 +28,8 @@ public final class Samples {
 
     private static String withoutStopDelay(String sample) {
         return Stream.of(sample.split("(?m)(?=^---$)", -1))
-                .map(document -> document.contains("\nkind: ElasticCluster\n") ? clusterWithoutStopDelay(document) : document)
+                .map(document ->
+                        document.contains("\nkind: ElasticCluster\n") ? clusterWithoutStopDelay(document) : document)
                 .collect(Collectors.joining());
     }
 

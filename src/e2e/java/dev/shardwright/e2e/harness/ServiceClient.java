@@ -44,10 +44,21 @@ public final class ServiceClient {
     }
 
     private void awaitMoreThan(int requests) {
-        Waiting.until("requests of the client", Duration.ofMinutes(2), () -> "", () -> results().size() > requests);
+        Waiting.until(
+                "requests of the client",
+                Duration.ofMinutes(2),
+                () -> "",
+                () -> results().size() > requests);
     }
 
     private List<String> results() {
-        return namespace.client().pods().inNamespace(namespace.name()).withName(POD).getLog().lines().toList();
+        return namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(POD)
+                .getLog()
+                .lines()
+                .toList();
     }
 }

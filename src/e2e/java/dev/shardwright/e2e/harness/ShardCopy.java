@@ -12,7 +12,10 @@ public record ShardCopy(int shard, String state, String node) {
     public static List<ShardCopy> of(Elastic elastic, String index) {
         List<ShardCopy> copies = new ArrayList<>();
         for (JsonNode copy : elastic.get("/_cat/shards/" + index + "?format=json&h=shard,state,node")) {
-            copies.add(new ShardCopy(copy.path("shard").asInt(), copy.path("state").asText(), copy.path("node").asText("")));
+            copies.add(new ShardCopy(
+                    copy.path("shard").asInt(),
+                    copy.path("state").asText(),
+                    copy.path("node").asText("")));
         }
         return copies;
     }

@@ -50,8 +50,9 @@ public record SnapshotRepositoryStatus(
                 + " and removes only these registrations.")
         List<String> ownRegistrations,
 
-        @JsonPropertyDescription("Ready: registered, verified by every node of the cluster, and its snapshots can be read."
-                + " Stalled: a user must do something.")
+        @JsonPropertyDescription(
+                "Ready: registered, verified by every node of the cluster, and its snapshots can be read."
+                        + " Stalled: a user must do something.")
         List<Condition> conditions)
         implements HasConditions {
 

@@ -38,8 +38,7 @@ final class BudgetWriter {
         List<PodDisruptionBudget> existing = actions.own(cluster, PodDisruptionBudget.class);
         // Until Elasticsearch has answered, they do not change, so a restart of the operator has no effect on them. But
         // when the master is lost, all pods become unready, and then they must be protected at once.
-        if (plan.evictionsAllowed().isEmpty()
-                && existing.stream().noneMatch(budget -> freesTooMany(budget, plan))) {
+        if (plan.evictionsAllowed().isEmpty() && existing.stream().noneMatch(budget -> freesTooMany(budget, plan))) {
             return List.of();
         }
         Map<String, List<String>> wanted = DisruptionBudgets.pools(cluster, runningLabels(seen));
@@ -74,7 +73,8 @@ final class BudgetWriter {
         Map<String, List<String>> widened = new TreeMap<>(wanted);
         for (PodDisruptionBudget budget : existing) {
             widened.computeIfPresent(budget.getMetadata().getName(), (name, pools) -> Stream.concat(
-                            pools.stream(), DisruptionBudgets.pools(budget).stream().filter(all::contains))
+                            pools.stream(),
+                            DisruptionBudgets.pools(budget).stream().filter(all::contains))
                     .distinct()
                     .sorted()
                     .toList());

@@ -73,7 +73,9 @@ public final class KubernetesActions {
 
     /** The operator's own objects of a kind, from the cache. */
     <T extends HasMetadata> List<T> own(ElasticCluster cluster, Class<T> kind) {
-        return caches.list(kind, cluster).stream().filter(o -> Ownership.by(cluster, o)).toList();
+        return caches.list(kind, cluster).stream()
+                .filter(o -> Ownership.by(cluster, o))
+                .toList();
     }
 
     /** The versions of those of the desired Secrets that exist, by name. */

@@ -1,9 +1,9 @@
 package dev.shardwright.cluster.observation;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;

@@ -111,7 +111,9 @@ public record NodeCondition(State state, String message) {
                         .map(ContainerState::getWaiting)
                         .allMatch(waiting -> waiting != null
                                 && PULL_FAILED.contains(waiting.getReason())
-                                && !NO_SUCH_IMAGE.matcher(or(waiting.getMessage(), "")).find());
+                                && !NO_SUCH_IMAGE
+                                        .matcher(or(waiting.getMessage(), ""))
+                                        .find());
     }
 
     /** Whether a container has started. The volumes and the network of the pod were ready then. */
@@ -133,7 +135,8 @@ public record NodeCondition(State state, String message) {
                         .flatMap(running -> Timestamps.parse(running.getStartedAt())));
         return isTrue("Ready", pod)
                 || changed("Ready", pod)
-                        .filter(at -> prepared.filter(end -> at.isAfter(end.plus(QUICKEST_START))).isPresent())
+                        .filter(at -> prepared.filter(end -> at.isAfter(end.plus(QUICKEST_START)))
+                                .isPresent())
                         .isPresent();
     }
 

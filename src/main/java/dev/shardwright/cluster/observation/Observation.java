@@ -123,7 +123,9 @@ public record Observation(
 
     /** The last event of each reason about a pod or a volume claim. */
     public List<ObjectEvent> eventsOf(HasMetadata object) {
-        return Optional.ofNullable(object.getMetadata().getUid()).map(events::get).orElse(List.of());
+        return Optional.ofNullable(object.getMetadata().getUid())
+                .map(events::get)
+                .orElse(List.of());
     }
 
     /** The pool of a StatefulSet, from its selector: users can change the labels, but not the selector. */

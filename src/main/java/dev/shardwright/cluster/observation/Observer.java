@@ -68,12 +68,17 @@ public final class Observer {
     }
 
     /** The bound claims that the spec allows to replace, and whose pods have no host. */
-    private static List<PersistentVolumeClaim> mayBeLost(ElasticCluster cluster, List<Pod> pods, List<PersistentVolumeClaim> claims) {
+    private static List<PersistentVolumeClaim> mayBeLost(
+            ElasticCluster cluster, List<Pod> pods, List<PersistentVolumeClaim> claims) {
         return pods.stream()
                 .filter(pod -> pod.getSpec().getNodeName() == null)
-                .filter(pod -> cluster.getSpec().pool(Labels.pool(pod)).map(pool -> pool.storage().replaceLostVolumeAfter()).isPresent())
+                .filter(pod -> cluster.getSpec()
+                        .pool(Labels.pool(pod))
+                        .map(pool -> pool.storage().replaceLostVolumeAfter())
+                        .isPresent())
                 .map(pod -> Names.claim(pod.getMetadata().getName()))
-                .flatMap(name -> claims.stream().filter(claim -> claim.getMetadata().getName().equals(name)))
+                .flatMap(name -> claims.stream()
+                        .filter(claim -> claim.getMetadata().getName().equals(name)))
                 .filter(claim -> claim.getSpec().getVolumeName() != null && !VolumeClaims.isDeleted(claim))
                 .toList();
     }

@@ -32,20 +32,26 @@ public record ResizeError(String message, Instant until) {
     /** The error of the resize in progress; empty if there is none. */
     public static Optional<ResizeError> of(PersistentVolumeClaim claim, Observation seen) {
         String requested = VolumeClaims.requested(claim).toString();
-        if (VolumeClaims.capacity(claim).filter(has -> Quantities.isMore(requested, has)).isEmpty()) {
+        if (VolumeClaims.capacity(claim)
+                .filter(has -> Quantities.isMore(requested, has))
+                .isEmpty()) {
             return Optional.empty();
         }
-        Optional<Instant> stage = conditions(claim, STAGES).flatMap(ResizeError::time).max(Comparator.naturalOrder());
+        Optional<Instant> stage =
+                conditions(claim, STAGES).flatMap(ResizeError::time).max(Comparator.naturalOrder());
         Optional<ResizeError> error = conditions(claim, ERRORS)
                 .findFirst()
                 .map(c -> new ResizeError(
                         c.getType() + ": " + Objects.requireNonNullElse(c.getMessage(), "no message"),
-                        stage.or(() -> time(c).findFirst()).orElse(Instant.EPOCH).plus(RETRIES)))
+                        stage.or(() -> time(c).findFirst())
+                                .orElse(Instant.EPOCH)
+                                .plus(RETRIES)))
                 .or(() -> seen.eventsOf(claim).stream()
                         .filter(event -> EVENTS.contains(event.reason()))
                         .filter(event -> stage.filter(event.last()::isBefore).isEmpty())
                         .findFirst()
-                        .map(event -> new ResizeError(event.text(), stage.orElse(event.first()).plus(RETRIES))));
+                        .map(event -> new ResizeError(
+                                event.text(), stage.orElse(event.first()).plus(RETRIES))));
         return Optional.ofNullable(claim.getStatus().getAllocatedResourceStatuses())
                 .map(statuses -> statuses.get("storage"))
                 .filter(status -> status.endsWith("Infeasible") || status.endsWith("Failed"))

@@ -45,7 +45,8 @@ public final class VolumeHostWatch {
     record Host(String key, String value) {}
 
     /** @param changed called with each cluster for which a host has appeared or gone */
-    public VolumeHostWatch(KubernetesClient client, InstantSource clock, Executor workers, Consumer<ResourceID> changed) {
+    public VolumeHostWatch(
+            KubernetesClient client, InstantSource clock, Executor workers, Consumer<ResourceID> changed) {
         this.client = client;
         this.clock = clock;
         this.reads = new BackgroundReads<>(clock, workers, VolumeHostWatch::meaning, changed);
@@ -54,7 +55,8 @@ public final class VolumeHostWatch {
     private static Map<String, Object> meaning(Map<String, VolumeHost> hosts) {
         return hosts.entrySet().stream()
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, e -> e.getValue() instanceof VolumeHost.Gone gone ? gone.since() : e.getValue()));
+                        Map.Entry::getKey,
+                        e -> e.getValue() instanceof VolumeHost.Gone gone ? gone.since() : e.getValue()));
     }
 
     /** The host of each of these bound claims, by the UID of the claim. */
@@ -65,7 +67,8 @@ public final class VolumeHostWatch {
             return Map.of();
         }
         Map<String, VolumeHost> last = reads.read(id, cluster.getMetadata().getUid(), LASTS, before -> claims.stream()
-                        .collect(Collectors.toMap(VolumeHostWatch::uid, claim -> read(claim, before.map(b -> b.get(uid(claim)))))))
+                        .collect(Collectors.toMap(
+                                VolumeHostWatch::uid, claim -> read(claim, before.map(b -> b.get(uid(claim)))))))
                 .orElse(Map.of());
         return claims.stream()
                 .map(VolumeHostWatch::uid)
@@ -83,8 +86,9 @@ public final class VolumeHostWatch {
     private VolumeHost read(PersistentVolumeClaim claim, Optional<VolumeHost> before) {
         Instant asked = clock.instant();
         try {
-            PersistentVolume volume =
-                    client.persistentVolumes().withName(claim.getSpec().getVolumeName()).get();
+            PersistentVolume volume = client.persistentVolumes()
+                    .withName(claim.getSpec().getVolumeName())
+                    .get();
             if (volume == null) {
                 return new VolumeHost.Unknown(false);
             }
@@ -103,18 +107,25 @@ public final class VolumeHostWatch {
     private boolean exists(Host host) {
         return client.nodes().withName(host.value()).get() != null
                 || (host.key().contains("/")
-                        && !client.nodes().withLabel(host.key(), host.value()).list().getItems().isEmpty());
+                        && !client.nodes()
+                                .withLabel(host.key(), host.value())
+                                .list()
+                                .getItems()
+                                .isEmpty());
     }
 
     /** The only host on which a volume can be used; empty if there can be others. */
     static Optional<Host> onlyHost(PersistentVolume volume) {
-        List<NodeSelectorTerm> alternatives = Optional.ofNullable(volume.getSpec().getNodeAffinity())
+        List<NodeSelectorTerm> alternatives = Optional.ofNullable(
+                        volume.getSpec().getNodeAffinity())
                 .map(VolumeNodeAffinity::getRequired)
                 .map(NodeSelector::getNodeSelectorTerms)
                 .orElse(List.of());
         return alternatives.size() != 1
                 ? Optional.empty()
-                : Stream.concat(alternatives.getFirst().getMatchExpressions().stream(), alternatives.getFirst().getMatchFields().stream())
+                : Stream.concat(
+                                alternatives.getFirst().getMatchExpressions().stream(),
+                                alternatives.getFirst().getMatchFields().stream())
                         .filter(VolumeHostWatch::namesOneHost)
                         .map(rule -> new Host(rule.getKey(), rule.getValues().getFirst()))
                         .findFirst();

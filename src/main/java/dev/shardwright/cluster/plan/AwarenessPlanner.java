@@ -81,7 +81,8 @@ final class AwarenessPlanner {
     /** Whether some index has fewer places for its copies with the attribute than without it. */
     private static boolean costsAPlace(Awareness with, Awareness without, Set<String> drained, PlanContext s) {
         Set<String> incomplete = s.shards().all().stream()
-                .filter(copy -> copy.node().filter(node -> !drained.contains(node)).isEmpty())
+                .filter(copy ->
+                        copy.node().filter(node -> !drained.contains(node)).isEmpty())
                 .map(ShardCopy::index)
                 .collect(Collectors.toSet());
         List<NodeView> candidates = s.nodes().stream()
@@ -93,7 +94,9 @@ final class AwarenessPlanner {
                 .filter(index -> !index.autoExpands() || index.replicas() < 2 || incomplete.contains(index.name()))
                 .filter(index -> checked.add(List.of(index.replicas(), index.allocation())))
                 .anyMatch(index -> {
-                    List<NodeView> allowed = candidates.stream().filter(n -> AllowedNodes.allow(n, index, s)).toList();
+                    List<NodeView> allowed = candidates.stream()
+                            .filter(n -> AllowedNodes.allow(n, index, s))
+                            .toList();
                     return places(with, index, allowed) < places(without, index, allowed);
                 });
     }
@@ -102,7 +105,11 @@ final class AwarenessPlanner {
     static int places(Awareness awareness, IndexInfo index, List<NodeView> nodes) {
         return awareness.places(
                 index.replicas() + 1,
-                nodes.stream().map(NodeView::member).flatMap(Optional::stream).map(ElasticsearchFacts.Node::attributes).toList());
+                nodes.stream()
+                        .map(NodeView::member)
+                        .flatMap(Optional::stream)
+                        .map(ElasticsearchFacts.Node::attributes)
+                        .toList());
     }
 
     private static Awareness awareness(List<String> attributes, PlanContext s) {

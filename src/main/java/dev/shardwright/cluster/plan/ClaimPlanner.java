@@ -43,7 +43,8 @@ final class ClaimPlanner {
             String node = node(claim);
             Quantity size = size(claim, grow);
             boolean labels = labelled.contains(node);
-            boolean empty = isMasters(claim) && !members.contains(node) && EmptyVolumes.needsMark(claim, context.seen());
+            boolean empty =
+                    isMasters(claim) && !members.contains(node) && EmptyVolumes.needsMark(claim, context.seen());
             // Two requests, because the API server may refuse the size.
             if (labels || marks.containsKey(node) || empty != EmptyVolumes.isMarked(claim)) {
                 actions.add(new KubernetesAction.UpdateClaim(
@@ -84,7 +85,8 @@ final class ClaimPlanner {
         }
         Optional<String> requested = size.equals(VolumeClaims.requested(claim))
                 ? Labels.annotation(claim, VolumeSizes.REQUESTED)
-                : pool(claim).filter(VolumeSizes::isSetByUser).map(p -> p.storage().size());
+                : pool(claim).filter(VolumeSizes::isSetByUser).map(p -> p.storage()
+                        .size());
         requested.ifPresent(text -> annotations.put(VolumeSizes.REQUESTED, text));
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
@@ -149,7 +151,8 @@ final class ClaimPlanner {
         Quantity now = VolumeClaims.requested(claim);
         boolean bound =
                 claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
-        return pool(claim).filter(p -> grow && bound)
+        return pool(claim)
+                .filter(p -> grow && bound)
                 .map(p -> p.storage().size())
                 .filter(size -> Quantities.isMore(size, now.toString()) || takesBack(claim, size))
                 .map(Quantity::new)
@@ -159,7 +162,9 @@ final class ClaimPlanner {
     /** The request of a resize that has failed can be lowered, but Kubernetes accepts only a size above the capacity. */
     private boolean takesBack(PersistentVolumeClaim claim, String size) {
         return Quantities.isMore(VolumeClaims.requested(claim).toString(), size)
-                && VolumeClaims.capacity(claim).filter(has -> Quantities.isMore(size, has)).isPresent()
+                && VolumeClaims.capacity(claim)
+                        .filter(has -> Quantities.isMore(size, has))
+                        .isPresent()
                 && ResizeError.of(claim, context.seen()).isPresent();
     }
 

@@ -2,8 +2,8 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
-import java.util.ArrayList;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,7 +35,8 @@ final class DrainPlanner {
             }
         }
         replacements.stream()
-                .filter(r -> r.phase() == VolumeReplacement.Phase.DRAIN && r.node().holdsShards())
+                .filter(r ->
+                        r.phase() == VolumeReplacement.Phase.DRAIN && r.node().holdsShards())
                 .forEach(r -> wanted.add(r.node().name()));
         // Its pod is deleted, but Elasticsearch still lists the node.
         s.facts().orElseThrow().nodes().stream()

@@ -82,8 +82,8 @@ final class DrainRules {
                         + allowed.size() + " of the remaining nodes can hold a copy: lower index.number_of_replicas"
                         + " or keep more nodes");
             }
-            Optional<String> limited =
-                    awarenessForbids(awareness, copy, index, allowed, s).or(() -> shardLimitExceeded(index, allowed.size(), s));
+            Optional<String> limited = awarenessForbids(awareness, copy, index, allowed, s)
+                    .or(() -> shardLimitExceeded(index, allowed.size(), s));
             if (limited.isPresent()) {
                 return limited;
             }
@@ -97,13 +97,20 @@ final class DrainRules {
         if (awareness.attributes().isEmpty() || (index.autoExpands() && index.replicas() > 1)) {
             return Optional.empty();
         }
-        long assigned = 1 + s.shards().others(copy).filter(other -> other.node().isPresent()).count();
+        long assigned = 1
+                + s.shards()
+                        .others(copy)
+                        .filter(other -> other.node().isPresent())
+                        .count();
         int places = AwarenessPlanner.places(awareness, index, allowed);
         return places >= Math.min(assigned, allowed.size())
                 ? Optional.empty()
-                : Optional.of("allocation awareness (" + String.join(", ", awareness.attributes()) + ") allows only " + places + " of the "
-                        + assigned + " copies of " + copy.index() + "[" + copy.shard() + "] on the remaining nodes: keep a data node"
-                        + " with the attributes of " + copy.node().orElseThrow() + ", raise update.maxSurge if new nodes wait for it, or lower index.number_of_replicas");
+                : Optional.of("allocation awareness (" + String.join(", ", awareness.attributes()) + ") allows only "
+                        + places + " of the "
+                        + assigned + " copies of " + copy.index() + "[" + copy.shard()
+                        + "] on the remaining nodes: keep a data node"
+                        + " with the attributes of " + copy.node().orElseThrow()
+                        + ", raise update.maxSurge if new nodes wait for it, or lower index.number_of_replicas");
     }
 
     /** Elasticsearch can limit the number of shards per node, for one index or for all. */

@@ -25,7 +25,8 @@ final class EvictionRule {
      */
     static Optional<Boolean> allowsOne(PlanContext s, List<NodePlan> plans) {
         ElasticsearchFacts facts = s.seen().elasticsearch();
-        boolean notAsked = facts.equals(ElasticsearchFacts.NONE) && !s.seen().statefulSets().isEmpty();
+        boolean notAsked = facts.equals(ElasticsearchFacts.NONE)
+                && !s.seen().statefulSets().isEmpty();
         if (notAsked || facts.isShortOutage(s.now(), Planner.GRACE_PERIOD)) {
             return Optional.empty();
         }

@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.elasticsearch.Awareness;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.IndexInfo;
 import dev.shardwright.elasticsearch.Roles;
@@ -108,9 +108,15 @@ final class HealthRule {
             return true;
         }
         List<NodeView> nodes = s.nodes().stream().filter(NodeView::holdsShards).toList();
-        boolean known = nodes.stream().allMatch(n -> n.member().filter(m -> m.attributes().keySet().containsAll(awareness.attributes())).isPresent());
-        List<NodeView> inTier = nodes.stream().filter(n -> AllowedNodes.tierAllows(n.roles(), index, s)).toList();
-        return !known || AwarenessPlanner.places(awareness, index, inTier) > s.shards().others(replica).filter(ShardCopy::isActive).count();
+        boolean known = nodes.stream().allMatch(n -> n.member()
+                .filter(m -> m.attributes().keySet().containsAll(awareness.attributes()))
+                .isPresent());
+        List<NodeView> inTier = nodes.stream()
+                .filter(n -> AllowedNodes.tierAllows(n.roles(), index, s))
+                .toList();
+        return !known
+                || AwarenessPlanner.places(awareness, index, inTier)
+                        > s.shards().others(replica).filter(ShardCopy::isActive).count();
     }
 
     private static Optional<ElasticVersion> version(NodeView node) {

@@ -80,7 +80,8 @@ final class KubernetesActionPlanner {
     private static List<KubernetesAction> lostVolumes(List<VolumeReplacement> replacements) {
         return replacements.stream()
                 .filter(r -> r.phase() == VolumeReplacement.Phase.DELETE)
-                .<KubernetesAction>map(r -> new KubernetesAction.ReplaceVolume(r.node().claim().orElseThrow(), r.node().pod().orElseThrow()))
+                .<KubernetesAction>map(r -> new KubernetesAction.ReplaceVolume(
+                        r.node().claim().orElseThrow(), r.node().pod().orElseThrow()))
                 .toList();
     }
 

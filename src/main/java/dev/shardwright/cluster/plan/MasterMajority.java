@@ -151,8 +151,9 @@ public record MasterMajority(boolean certain, String message) {
             if (!empty.isEmpty()) {
                 text.append(". New, without the cluster state: ")
                         .append(list(empty))
-                        .append(". Their pods found them empty. If you have copies of the lost volumes, delete this resource (its claims are kept),"
-                                + " replace the new volumes by the copies, and apply the resource again");
+                        .append(
+                                ". Their pods found them empty. If you have copies of the lost volumes, delete this resource (its claims are kept),"
+                                        + " replace the new volumes by the copies, and apply the resource again");
             }
             return text.append(". If the volumes are permanently lost, delete this resource and its volume claims,"
                             + " apply it again and restore a snapshot")

@@ -36,7 +36,9 @@ final class NodeMessages {
                 ? "reloads the changed secure settings"
                 : join(
                         node.condition().message(),
-                        node.pod().map(pod -> PodWait.describe(pod, s.seen(), s.now())).orElse(""));
+                        node.pod()
+                                .map(pod -> PodWait.describe(pod, s.seen(), s.now()))
+                                .orElse(""));
     }
 
     private static String unready(Shutdowns.Entry shutdown) {

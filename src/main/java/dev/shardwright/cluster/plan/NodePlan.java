@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.plan;
 
-import java.util.List;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param message what the node waits for, or why it fails; empty if there is nothing to report
  * @param replacement how far the replacement of its volume is; empty if it keeps its volume
  */
-public record NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message, Optional<VolumeReplacement> replacement) {
+public record NodePlan(
+        NodeView view, Optional<NodeRule> blockedBy, String message, Optional<VolumeReplacement> replacement) {
     /** The plan for a node that keeps its volume. */
     public NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message) {
         this(view, blockedBy, message, Optional.empty());
@@ -37,7 +38,9 @@ public record NodePlan(NodeView view, Optional<NodeRule> blockedBy, String messa
     boolean needsDetails() {
         return intent() == NodePlanStatus.Intent.Restart
                 || intent() == NodePlanStatus.Intent.Remove
-                || replacement.filter(r -> r.phase() != VolumeReplacement.Phase.DELAY).isPresent();
+                || replacement
+                        .filter(r -> r.phase() != VolumeReplacement.Phase.DELAY)
+                        .isPresent();
     }
 
     public String node() {

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -8,6 +7,7 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.elasticsearch.Roles;
 import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -119,7 +119,9 @@ public record NodeView(
 
     /** Whether a user has requested a new volume for it. */
     boolean wantsNewVolume() {
-        return claim.flatMap(c -> Labels.annotation(c, Labels.REPLACE_VOLUME)).filter("true"::equals).isPresent();
+        return claim.flatMap(c -> Labels.annotation(c, Labels.REPLACE_VOLUME))
+                .filter("true"::equals)
+                .isPresent();
     }
 
     /** Whether its claim has the annotation that the operator excluded the node from voting. */

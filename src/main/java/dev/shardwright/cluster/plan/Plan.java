@@ -79,7 +79,9 @@ public record Plan(
                 && elasticsearchSteps.isEmpty()
                 && nodes.stream()
                         .allMatch(n -> n.isDone()
-                                || (isHibernated() && n.intent() == NodePlanStatus.Intent.Keep && n.state() == NodeCondition.State.Absent));
+                                || (isHibernated()
+                                        && n.intent() == NodePlanStatus.Intent.Keep
+                                        && n.state() == NodeCondition.State.Absent));
     }
 
     /** Whether nodes must change, but the operator may change nothing until a user does something, and all nodes run. */
@@ -100,8 +102,7 @@ public record Plan(
     public boolean changesNodes() {
         return mayAct()
                 && bootstrap.isOver()
-                && (!elasticsearchSteps.isEmpty()
-                        || nodes.stream().anyMatch(NodePlan::needsDetails));
+                && (!elasticsearchSteps.isEmpty() || nodes.stream().anyMatch(NodePlan::needsDetails));
     }
 
     /** The times at which the same observation leads to another plan, because a limit is exceeded; also past ones. */
@@ -112,6 +113,7 @@ public record Plan(
                 .filter(n -> n.state() != NodeCondition.State.Member && n.state() != NodeCondition.State.Leaving)
                 .flatMap(n -> n.view().pod().stream())
                 .flatMap(StuckPods::deadlines);
-        return Stream.of(refusals, pods, SecureSettingsReload.deadlines(seen), MoveRegistration.deadlines(seen)).flatMap(moments -> moments);
+        return Stream.of(refusals, pods, SecureSettingsReload.deadlines(seen), MoveRegistration.deadlines(seen))
+                .flatMap(moments -> moments);
     }
 }

@@ -54,7 +54,8 @@ public final class Planner {
         List<NodeView> inventory = NodeInventory.of(cluster, seen, revisions, now);
         PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, now);
         List<VolumeReplacement> replacements = mayAct
-                ? Stream.concat(LostVolumeRule.decide(s).stream(), RequestedVolumeRule.decide(s).stream()).toList()
+                ? Stream.concat(LostVolumeRule.decide(s).stream(), RequestedVolumeRule.decide(s).stream())
+                        .toList()
                 : List.of();
         List<NodePlan> nodes = NodePlanner.plan(s, ignored(cluster, off)).stream()
                 .map(node -> node.with(replacements))

@@ -63,7 +63,8 @@ public final class ReplicaReturnRule {
         Optional<String> ofIndex = Optional.ofNullable(settings(copy, details).get(ENABLE));
         return ofIndex.or(() -> details.settings().value(ENABLE))
                 .filter(value -> !value.equalsIgnoreCase("all"))
-                .map(value -> (ofIndex.isPresent() ? name(ENABLE, copy) : ClusterSettings.PREFIX + ENABLE) + " is " + value);
+                .map(value ->
+                        (ofIndex.isPresent() ? name(ENABLE, copy) : ClusterSettings.PREFIX + ENABLE) + " is " + value);
     }
 
     private static Optional<String> filter(ShardCopy copy, NodeView node, Details details) {

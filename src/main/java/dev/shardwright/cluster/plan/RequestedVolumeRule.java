@@ -28,7 +28,9 @@ final class RequestedVolumeRule {
     static List<VolumeReplacement> decide(PlanContext s) {
         List<VolumeReplacement> all = new ArrayList<>();
         s.nodes().stream()
-                .filter(node -> node.wantsNewVolume() && !node.is(Intent.Remove) && node.pod().isPresent())
+                .filter(node -> node.wantsNewVolume()
+                        && !node.is(Intent.Remove)
+                        && node.pod().isPresent())
                 .sorted(Comparator.comparing(node -> s.facts().isEmpty() || !s.isDraining(node)))
                 .forEach(node -> all.add(decide(node, s, all)));
         return all;
@@ -36,34 +38,55 @@ final class RequestedVolumeRule {
 
     private static VolumeReplacement decide(NodeView node, PlanContext s, List<VolumeReplacement> earlier) {
         if (s.facts().isEmpty()) {
-            return VolumeReplacement.of(node, Phase.BLOCKED, REQUESTED + "the operator is reading shards and voting configuration from Elasticsearch");
+            return VolumeReplacement.of(
+                    node,
+                    Phase.BLOCKED,
+                    REQUESTED + "the operator is reading shards and voting configuration from Elasticsearch");
         }
         String claim = Names.claim(node.name());
         String cancel = ". To keep the volume: kubectl annotate pvc " + claim + " " + Labels.REPLACE_VOLUME + "-";
         PlannedChanges nothing = new PlannedChanges(Map.of());
         List<ShardCopy> missing = s.shards().lostPrimaries();
         if (!missing.isEmpty()) {
-            return VolumeReplacement.of(node, Phase.BLOCKED, REQUESTED + "waits for " + RemovalRules.describe(missing) + " to start" + cancel);
+            return VolumeReplacement.of(
+                    node,
+                    Phase.BLOCKED,
+                    REQUESTED + "waits for " + RemovalRules.describe(missing) + " to start" + cancel);
         }
         if (!s.isDraining(node)) {
-            Optional<String> other = earlier.stream().map(VolumeReplacement::node).findFirst()
-                    .or(() -> s.nodes().stream().filter(n -> !n.isUp() || (!n.is(Intent.Keep) && !n.equals(node))).findFirst())
+            Optional<String> other = earlier.stream()
+                    .map(VolumeReplacement::node)
+                    .findFirst()
+                    .or(() -> s.nodes().stream()
+                            .filter(n -> !n.isUp() || (!n.is(Intent.Keep) && !n.equals(node)))
+                            .findFirst())
                     .map(NodeView::name);
             if (other.isPresent()) {
-                return VolumeReplacement.of(node, Phase.BLOCKED, REQUESTED + "waits for " + other.get() + ": all nodes must be ready, and one node at a time gets a new volume");
+                return VolumeReplacement.of(
+                        node,
+                        Phase.BLOCKED,
+                        REQUESTED + "waits for " + other.get()
+                                + ": all nodes must be ready, and one node at a time gets a new volume");
             }
         }
         if (node.isMasterEligible() && !VoteRules.isMajorityWithout(node, s, nothing)) {
-            return VolumeReplacement.refused(node, ConditionReason.DataWouldBeLost,
-                    REQUESTED + "without it, no majority of the master nodes has the cluster state: use three master nodes" + cancel);
+            return VolumeReplacement.refused(
+                    node,
+                    ConditionReason.DataWouldBeLost,
+                    REQUESTED
+                            + "without it, no majority of the master nodes has the cluster state: use three master nodes"
+                            + cancel);
         }
         Optional<String> obstacle = DrainRules.noRoomForShards(node, s, nothing);
         if (obstacle.isPresent()) {
-            return VolumeReplacement.refused(node, ConditionReason.NoRoomForShards, REQUESTED + obstacle.get() + cancel);
+            return VolumeReplacement.refused(
+                    node, ConditionReason.NoRoomForShards, REQUESTED + obstacle.get() + cancel);
         }
         String message = RemovalRules.drainInProgress(node, s, nothing)
                 .map(progress -> REQUESTED + progress)
-                .orElse(DRAINED + "other nodes have all of its data. To give it a new volume: kubectl delete pvc --wait=false " + claim + cancel);
+                .orElse(DRAINED
+                        + "other nodes have all of its data. To give it a new volume: kubectl delete pvc --wait=false "
+                        + claim + cancel);
         return VolumeReplacement.of(node, Phase.DRAIN, message);
     }
 }

@@ -61,7 +61,9 @@ final class ShutdownPlanner {
      * a pod is not ready. Empty if the facts do not show it.
      */
     static Optional<Boolean> mustBeRead(PlanContext s, List<NodePlan> plans) {
-        if (s.nodes().stream().anyMatch(n -> n.isListedButUnready() || MoveRegistration.neededBy(n, s).isPresent())) {
+        if (s.nodes().stream()
+                .anyMatch(n -> n.isListedButUnready()
+                        || MoveRegistration.neededBy(n, s).isPresent())) {
             return Optional.of(true);
         }
         return s.facts().map(known -> !ours(s).isEmpty() || !additions(plans).isEmpty());

@@ -39,14 +39,16 @@ public final class VolumeSizes {
     /** The volumes that must still grow. Kept volumes without a node are left out: only a pod enlarges a file system. */
     public static List<Growth> growing(ElasticCluster cluster, Observation seen, List<NodePlan> nodes) {
         return cluster.getSpec().nodePools().stream()
-                .flatMap(pool -> claims(pool, nodes).flatMap(claim -> VolumeClaims.capacity(claim)
-                        .filter(capacity -> Quantities.isMore(pool.storage().size(), capacity))
-                        .map(capacity -> new Growth(
-                                claim.getMetadata().getName(),
-                                capacity,
-                                pool.storage().size(),
-                                ResizeError.of(claim, seen)))
-                        .stream()))
+                .flatMap(pool -> claims(pool, nodes)
+                        .flatMap(claim -> VolumeClaims.capacity(claim)
+                                .filter(capacity ->
+                                        Quantities.isMore(pool.storage().size(), capacity))
+                                .map(capacity -> new Growth(
+                                        claim.getMetadata().getName(),
+                                        capacity,
+                                        pool.storage().size(),
+                                        ResizeError.of(claim, seen)))
+                                .stream()))
                 .toList();
     }
 
@@ -80,7 +82,8 @@ public final class VolumeSizes {
     private static Optional<String> reached(PersistentVolumeClaim claim, NodePool pool, Observation seen) {
         String asked = Labels.annotation(claim, REQUESTED)
                 .or(() -> seen.statefulSet(pool.name())
-                        .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream().findFirst())
+                        .flatMap(set ->
+                                set.getSpec().getVolumeClaimTemplates().stream().findFirst())
                         .map(template -> VolumeClaims.requested(template).toString()))
                 .orElse(pool.storage().size());
         return VolumeClaims.capacity(claim).map(capacity -> smaller(asked, capacity));

@@ -23,7 +23,8 @@ public final class HostAttribute {
 
     /** Whether a spec sets allocation awareness: in config, or in a podTemplate, as a variable or an argument. */
     public static boolean hasOwnAwareness(ElasticClusterSpec spec) {
-        Stream<String> settings = Stream.concat(Stream.of(spec.config()), spec.nodePools().stream().map(NodePool::config))
+        Stream<String> settings = Stream.concat(
+                        Stream.of(spec.config()), spec.nodePools().stream().map(NodePool::config))
                 .flatMap(config -> YmlSettings.flatten(config).keySet().stream());
         Stream<String> templates = spec.nodePools().stream().map(pool -> String.valueOf(pool.podTemplate()));
         return Stream.concat(settings, templates).anyMatch(AWARENESS.asPredicate());

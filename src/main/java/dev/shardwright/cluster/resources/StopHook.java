@@ -37,7 +37,8 @@ final class StopHook {
 
     /** What the script reads: the delay, the Service of the clients, and the process that needs SIGTERM. */
     static String options(ElasticCluster cluster, NodePool pool) {
-        return delaySeconds(cluster, pool) + " " + Names.httpService(cluster.getMetadata().getName()) + " "
+        return delaySeconds(cluster, pool) + " "
+                + Names.httpService(cluster.getMetadata().getName()) + " "
                 + (launcherMayIgnoreSignal(cluster.getSpec().version()) ? "server" : "launcher") + "\n";
     }
 

@@ -21,9 +21,10 @@ import java.util.stream.Stream;
 final class KubernetesWaits {
     private static final int MOST_VOLUMES = 3;
 
-    private static final String OTHER_CLASS = "A claim has no volume: check the storage driver and the StorageClass. To use another"
-            + " storageClassName or a smaller size, give the pool another name; if the cluster has not formed yet, delete"
-            + " this resource and its volume claims, and apply it again. ";
+    private static final String OTHER_CLASS =
+            "A claim has no volume: check the storage driver and the StorageClass. To use another"
+                    + " storageClassName or a smaller size, give the pool another name; if the cluster has not formed yet, delete"
+                    + " this resource and its volume claims, and apply it again. ";
 
     private KubernetesWaits() {}
 
@@ -40,17 +41,20 @@ final class KubernetesWaits {
         List<NodePlan> nodes = report.plan().nodes().stream()
                 .filter(node -> !node.message().isEmpty())
                 .filter(node -> waitOf(report, node)
-                        .filter(wait -> wait.cause() != Cause.TERMINATION || !wait.message().isEmpty())
+                        .filter(wait -> wait.cause() != Cause.TERMINATION
+                                || !wait.message().isEmpty())
                         .isPresent())
                 .toList();
         if (!nodes.isEmpty()) {
             return Optional.of(new Problem(ConditionReason.PodsPending, ConditionMessages.of(nodes)));
         }
-        List<Growth> failing = report.growing().stream().filter(g -> g.error().isPresent()).toList();
+        List<Growth> failing =
+                report.growing().stream().filter(g -> g.error().isPresent()).toList();
         return failing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        ConditionReason.ActionRecommended, "a resize has failed and is tried again: " + describe(failing)));
+                        ConditionReason.ActionRecommended,
+                        "a resize has failed and is tried again: " + describe(failing)));
     }
 
     /** Whether a failing node only waits for an image. The kubelet may hide a reported cause behind its back-off message. */
@@ -64,8 +68,12 @@ final class KubernetesWaits {
 
     static Stream<Instant> deadlines(ReconcileResult report) {
         return Stream.concat(
-                report.plan().nodes().stream().flatMap(node -> waitOf(report, node).stream()).flatMap(PodWait::deadlines),
-                report.growing().stream().flatMap(growth -> growth.error().stream()).map(ResizeError::until));
+                report.plan().nodes().stream()
+                        .flatMap(node -> waitOf(report, node).stream())
+                        .flatMap(PodWait::deadlines),
+                report.growing().stream()
+                        .flatMap(growth -> growth.error().stream())
+                        .map(ResizeError::until));
     }
 
     static String describe(List<Growth> volumes) {
@@ -95,7 +103,8 @@ final class KubernetesWaits {
                     case VOLUME ->
                         new Problem(
                                 ConditionReason.VolumeUnavailable,
-                                (nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume) ? OTHER_CLASS : "") + message);
+                                (nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume) ? OTHER_CLASS : "")
+                                        + message);
                 });
     }
 
@@ -103,13 +112,16 @@ final class KubernetesWaits {
         return node.view()
                 .claim()
                 .filter(claim -> !VolumeClaims.isLabelled(claim))
-                .filter(claim -> claim.getStatus() == null || "Pending".equals(claim.getStatus().getPhase()))
+                .filter(claim -> claim.getStatus() == null
+                        || "Pending".equals(claim.getStatus().getPhase()))
                 .isPresent();
     }
 
     private static Optional<Problem> failedResize(ReconcileResult report) {
         List<Growth> failed = report.growing().stream()
-                .filter(growth -> growth.error().filter(e -> report.now().isAfter(e.until())).isPresent())
+                .filter(growth -> growth.error()
+                        .filter(e -> report.now().isAfter(e.until()))
+                        .isPresent())
                 .toList();
         return failed.isEmpty()
                 ? Optional.empty()

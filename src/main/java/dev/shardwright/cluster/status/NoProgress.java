@@ -59,13 +59,18 @@ final class NoProgress {
             parts.add(report.plan().bootstrap().message());
         }
         if (report.facts().isEmpty()) {
-            report.seen().elasticsearch().pollFailure().map(NoProgress::withoutAnswer).ifPresent(parts::add);
+            report.seen()
+                    .elasticsearch()
+                    .pollFailure()
+                    .map(NoProgress::withoutAnswer)
+                    .ifPresent(parts::add);
         }
         if (report.isRed()) {
             parts.add("the cluster is red");
         }
         if (Progress.waitsForShards(report)) {
-            parts.add(explanation(report).map(AllocationExplanation::text).orElse("see GET _cluster/allocation/explain"));
+            parts.add(
+                    explanation(report).map(AllocationExplanation::text).orElse("see GET _cluster/allocation/explain"));
         }
         report.missing().stream().findFirst().map(NoProgress::whereToLook).ifPresent(parts::add);
         if (reconciling.getStatus().equals("True")) {

@@ -31,7 +31,8 @@ final class Progress {
     static boolean isAwaited(ReconcileResult report) {
         return !report.plan().paused()
                 && (StatusReport.reconciling(report).getStatus().equals("True")
-                        || (!report.hibernates() && !ReadyCondition.of(report).getStatus().equals("True")));
+                        || (!report.hibernates()
+                                && !ReadyCondition.of(report).getStatus().equals("True")));
     }
 
     /**
@@ -42,19 +43,27 @@ final class Progress {
         Map<String, Long> marks = new HashMap<>();
         marks.put("bootstrap", (long) report.plan().bootstrap().state().ordinal());
         marks.put("problems", (long) -report.plan().problems().size());
-        marks.put("nodes", -report.plan().nodes().stream().filter(node -> !node.isDone()).count());
+        marks.put(
+                "nodes",
+                -report.plan().nodes().stream().filter(node -> !node.isDone()).count());
         report.plan().nodes().forEach(node -> addMarks(node, marks));
-        report.seen().claims().forEach(claim -> marks.put(
-                "volume " + claim.getMetadata().getName(),
-                VolumeClaims.capacity(claim).flatMap(Quantities::bytes).orElse(0L)));
+        report.seen()
+                .claims()
+                .forEach(claim -> marks.put(
+                        "volume " + claim.getMetadata().getName(),
+                        VolumeClaims.capacity(claim).flatMap(Quantities::bytes).orElse(0L)));
         report.facts().ifPresent(known -> {
             marks.put("answer", 0L);
             if (waitsForRecoveries(report)) {
                 marks.put("unassigned", (long) -known.health().unassignedShards());
             }
-            known.details().ifPresent(details -> details.settings().draining().forEach(node -> marks.put(
-                    "shards on " + node,
-                    -details.shards().stream().filter(copy -> copy.isOn(node)).count())));
+            known.details().ifPresent(details -> details.settings()
+                    .draining()
+                    .forEach(node -> marks.put(
+                            "shards on " + node,
+                            -details.shards().stream()
+                                    .filter(copy -> copy.isOn(node))
+                                    .count())));
         });
         return marks;
     }
@@ -65,7 +74,9 @@ final class Progress {
      */
     static boolean isUnderWay(ReconcileResult report) {
         return hasReplacement(report, VolumeReplacement.Phase.DELAY)
-                || report.facts().filter(known -> movesAwaitedShards(report, known)).isPresent();
+                || report.facts()
+                        .filter(known -> movesAwaitedShards(report, known))
+                        .isPresent();
     }
 
     static boolean waitsForShards(ReconcileResult report) {
@@ -75,7 +86,8 @@ final class Progress {
     }
 
     static boolean isBlocked(ReconcileResult report, Set<NodeRule> rules) {
-        return report.plan().nodes().stream().anyMatch(node -> node.blockedBy().filter(rules::contains).isPresent());
+        return report.plan().nodes().stream()
+                .anyMatch(node -> node.blockedBy().filter(rules::contains).isPresent());
     }
 
     private static void addMarks(NodePlan node, Map<String, Long> marks) {
@@ -83,9 +95,12 @@ final class Progress {
                 + node.view().pod().map(Observation::revisionOf).orElse("");
         marks.put("state of " + key, rank(node));
         if (!node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown))) {
-            marks.put("rule of " + key, (long) node.blockedBy().map(NodeRule::ordinal).orElse(NodeRule.values().length));
+            marks.put("rule of " + key, (long)
+                    node.blockedBy().map(NodeRule::ordinal).orElse(NodeRule.values().length));
         }
-        node.replacement().ifPresent(r -> marks.put("replacement of " + node.node(), (long) r.phase().ordinal()));
+        node.replacement()
+                .ifPresent(r -> marks.put(
+                        "replacement of " + node.node(), (long) r.phase().ordinal()));
     }
 
     private static long rank(NodePlan node) {
@@ -101,8 +116,9 @@ final class Progress {
 
     private static boolean movesAwaitedShards(ReconcileResult report, Known known) {
         ClusterHealth health = known.health();
-        boolean queued = known.explanation().filter(AllocationExplanation::isThrottled).isPresent()
-                && health.relocatingShards() + health.initializingShards() > 0;
+        boolean queued =
+                known.explanation().filter(AllocationExplanation::isThrottled).isPresent()
+                        && health.relocatingShards() + health.initializingShards() > 0;
         return (queued && waitsForShards(report))
                 || isBlocked(report, Set.of(NodeRule.ShardsRecovering))
                 || (health.initializingShards() > 0 && waitsForRecoveries(report))
@@ -123,6 +139,7 @@ final class Progress {
 
     private static boolean hasReplacement(ReconcileResult report, VolumeReplacement.Phase phase) {
         return report.plan().nodes().stream()
-                .anyMatch(node -> node.replacement().filter(r -> r.phase() == phase).isPresent());
+                .anyMatch(node ->
+                        node.replacement().filter(r -> r.phase() == phase).isPresent());
     }
 }

@@ -62,7 +62,8 @@ public final class ProgressWatch {
         Map<String, Long> marks = new HashMap<>(Progress.marks(report));
         // When a user has removed a reported cause, the cluster needs time again.
         report.reportedStall()
-                .filter(stall -> !NoProgress.isItsCondition(stall) && StalledCondition.cause(report).isEmpty())
+                .filter(stall -> !NoProgress.isItsCondition(stall)
+                        && StalledCondition.cause(report).isEmpty())
                 .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
         Map<String, Long> highest = new HashMap<>(before.highest());
         marks.forEach((name, value) -> highest.merge(name, value, Math::max));
@@ -85,8 +86,8 @@ public final class ProgressWatch {
                 .filter(NoProgress::isItsCondition)
                 .map(stall -> stalled)
                 .or(() -> waitsSince(report).map(since -> latest(Stream.of(since, stalled.plus(FIRST_LOOK)))));
-        return last.map(at ->
-                new Wait(report.cluster().getStatus().observedGeneration(), now.plus(FIRST_FACTS), at, Map.of()));
+        return last.map(
+                at -> new Wait(report.cluster().getStatus().observedGeneration(), now.plus(FIRST_FACTS), at, Map.of()));
     }
 
     private static Optional<Instant> waitsSince(ReconcileResult report) {

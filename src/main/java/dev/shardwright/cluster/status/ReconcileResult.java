@@ -70,12 +70,33 @@ public record ReconcileResult(
             Optional<CapacityRisk> capacity,
             Map<String, Instant> unreadySince,
             Instant now) {
-        this(cluster, seen, plan, sizes, credentials, failures, pollMode, capacity, unreadySince, Optional.empty(), now);
+        this(
+                cluster,
+                seen,
+                plan,
+                sizes,
+                credentials,
+                failures,
+                pollMode,
+                capacity,
+                unreadySince,
+                Optional.empty(),
+                now);
     }
 
     ReconcileResult withProgress(Instant last) {
         return new ReconcileResult(
-                cluster, seen, plan, sizes, credentials, failures, pollMode, capacity, unreadySince, Optional.of(last), now);
+                cluster,
+                seen,
+                plan,
+                sizes,
+                credentials,
+                failures,
+                pollMode,
+                capacity,
+                unreadySince,
+                Optional.of(last),
+                now);
     }
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started
@@ -112,7 +133,8 @@ public record ReconcileResult(
     Optional<Condition> reportedStall() {
         return Conditions.find(cluster, ConditionType.Stalled.name())
                 .filter(c -> c.getStatus().equals("True"))
-                .filter(c -> Objects.equals(c.getObservedGeneration(), cluster.getMetadata().getGeneration()));
+                .filter(c -> Objects.equals(
+                        c.getObservedGeneration(), cluster.getMetadata().getGeneration()));
     }
 
     /** The volumes that are smaller than the spec requires. */
@@ -126,7 +148,8 @@ public record ReconcileResult(
     }
 
     boolean isRed() {
-        return facts().filter(known -> known.health().status() == ClusterHealth.Status.RED).isPresent();
+        return facts().filter(known -> known.health().status() == ClusterHealth.Status.RED)
+                .isPresent();
     }
 
     /** Whether a condition was True before this reconcile. */

@@ -61,13 +61,15 @@ final class StalledCondition {
     static Optional<Problem> cause(ReconcileResult report) {
         List<Problem> problems = report.plan().problems();
         if (!problems.isEmpty()) {
-            return problem(problems.getFirst().reason(),
+            return problem(
+                    problems.getFirst().reason(),
                     problems.stream().map(Problem::message).collect(joining("; ")) + ". Until this is resolved, the"
                             + " operator does not change the nodes");
         }
         if (report.plan().bootstrap().reason() == ConditionReason.InspectingVolumes
                 && createdBefore(report.cluster(), report.now().minus(INSPECTION))) {
-            return problem(ConditionReason.KeptVolumesWithoutMaster,
+            return problem(
+                    ConditionReason.KeptVolumesWithoutMaster,
                     report.plan().bootstrap().message()
                             + ". If the earlier resource never became ready, its volumes hold no data: delete this"
                             + " resource and its volume claims, and apply it again. Otherwise restore all"
@@ -80,14 +82,16 @@ final class StalledCondition {
         List<ApplyFailure> refused =
                 report.failures().stream().filter(f -> f.reason().isPresent()).toList();
         if (!refused.isEmpty()) {
-            return problem(refused.getFirst().reason().orElseThrow(),
+            return problem(
+                    refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
         Optional<NodePlan> registered = report.missing().stream()
                 .filter(n -> n.view().isKeptUnreadyByOthers())
                 .findFirst();
         if (registered.isPresent()) {
-            return problem(ConditionReason.ShutdownRegistered,
+            return problem(
+                    ConditionReason.ShutdownRegistered,
                     registered.get().node() + ": " + registered.get().message());
         }
         Optional<NodePlan> deadlocked = report.plan().nodes().stream()
@@ -104,7 +108,9 @@ final class StalledCondition {
                 .filter(r -> r.refusal().isPresent())
                 .findFirst();
         if (volume.isPresent()) {
-            return problem(volume.get().refusal().orElseThrow(), volume.get().node().name() + ": " + volume.get().message());
+            return problem(
+                    volume.get().refusal().orElseThrow(),
+                    volume.get().node().name() + ": " + volume.get().message());
         }
         List<NodePlan> failing = report.missing().stream()
                 .filter(n -> n.state() == NodeCondition.State.Failing || runsBesideFailingContainer(report, n))
@@ -123,7 +129,8 @@ final class StalledCondition {
             return problem(ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report));
         }
         if (isRedWithoutHotTier(report)) {
-            return problem(ConditionReason.HotTierMissing,
+            return problem(
+                    ConditionReason.HotTierMissing,
                     "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools");
         }
         return report.facts()
@@ -131,8 +138,10 @@ final class StalledCondition {
                 .map(message -> new Problem(ConditionReason.WritesBlocked, message))
                 .or(() -> report.facts()
                         .flatMap(Known::details)
-                        .flatMap(details -> ReplicaReturnRule.refusal(report.plan().nodes(), details)))
-                .or(() -> VolumeSizes.shrunk(report.cluster(), report.seen(), report.plan().nodes()));
+                        .flatMap(details ->
+                                ReplicaReturnRule.refusal(report.plan().nodes(), details)))
+                .or(() -> VolumeSizes.shrunk(
+                        report.cluster(), report.seen(), report.plan().nodes()));
     }
 
     /** What does not block the operator, but needs a user sooner or later. */
@@ -141,7 +150,8 @@ final class StalledCondition {
                         report.credentials().warnings().stream()
                                 .findFirst()
                                 .map(warning -> "see the condition CredentialsValid: " + warning.reason()),
-                        CapacityCondition.of(report).map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()),
+                        CapacityCondition.of(report)
+                                .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()),
                         report.facts()
                                 .flatMap(Known::explanation)
                                 .filter(AllocationExplanation::hasObstacle)

@@ -157,7 +157,11 @@ public final class StatusReport {
         Optional<MasterMajority> lost = report.doubt().filter(MasterMajority::certain);
         if (lost.isPresent()) {
             return ClusterConditions.of(
-                    report, ConditionType.Bootstrapped, "True", ConditionReason.Stopped, lost.get().message());
+                    report,
+                    ConditionType.Bootstrapped,
+                    "True",
+                    ConditionReason.Stopped,
+                    lost.get().message());
         }
         return ClusterConditions.of(
                 report, ConditionType.Bootstrapped, complete ? "True" : "False", decision.reason(), decision.message());
@@ -174,9 +178,8 @@ public final class StatusReport {
             return reconciling(
                     report, ConditionReason.Hibernated, "spec.hibernate is true: no node runs until it is false");
         }
-        List<NodePlan> changing = report.plan().nodes().stream()
-                .filter(n -> !n.isDone())
-                .toList();
+        List<NodePlan> changing =
+                report.plan().nodes().stream().filter(n -> !n.isDone()).toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
             Optional<String> volumes = growingVolumes(report);
             if (volumes.isPresent()) {
@@ -189,7 +192,9 @@ public final class StatusReport {
                             ConditionReason.ChangesPending,
                             "the nodes match the spec; the operator now removes its temporary settings from"
                                     + " Elasticsearch, such as allocation filters and voting exclusions"
-                                    + report.seen().elasticsearch().stepFailure()
+                                    + report.seen()
+                                            .elasticsearch()
+                                            .stepFailure()
                                             .map(failure -> "; retrying: " + failure.message())
                                             .orElse(""));
         }

@@ -42,7 +42,6 @@ final class FsRepository implements RepositoryType {
     @Override
     public Optional<StorageLocation> storageLocation(
             Map<String, String> settings, String cluster, Map<String, String> credentials) {
-        return Optional.ofNullable(settings.get("location"))
-                .map(path -> StorageLocation.of("file://" + cluster, path));
+        return Optional.ofNullable(settings.get("location")).map(path -> StorageLocation.of("file://" + cluster, path));
     }
 }

@@ -42,7 +42,9 @@ public record KibanaConditions(
 
     /** The value for status.waitingSince; null if nothing is in progress. */
     public String waitingSince() {
-        return WaitRule.since(kibana, reconciling(), rollout, now).map(Timestamps::text).orElse(null);
+        return WaitRule.since(kibana, reconciling(), rollout, now)
+                .map(Timestamps::text)
+                .orElse(null);
     }
 
     private Condition ready() {

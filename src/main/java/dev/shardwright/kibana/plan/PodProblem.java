@@ -104,7 +104,9 @@ record PodProblem(Pod pod, Instant now) {
                 : finding(
                         KibanaReason.PodsFailing,
                         "container " + container + " ended with exit code " + ended.getExitCode() + ": "
-                                + (cause.isEmpty() ? Objects.requireNonNullElse(ended.getReason(), "no message") : cause));
+                                + (cause.isEmpty()
+                                        ? Objects.requireNonNullElse(ended.getReason(), "no message")
+                                        : cause));
     }
 
     /** The pod waits for a host or an image. */

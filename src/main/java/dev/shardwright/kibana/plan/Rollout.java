@@ -18,7 +18,8 @@ public record Rollout(List<PodState> pods) {
     public static Rollout of(List<Pod> pods, Instant now) {
         return new Rollout(pods.stream()
                 .filter(pod -> pod.getStatus() == null
-                        || Stream.of("Failed", "Succeeded").noneMatch(phase -> phase.equals(pod.getStatus().getPhase())))
+                        || Stream.of("Failed", "Succeeded")
+                                .noneMatch(phase -> phase.equals(pod.getStatus().getPhase())))
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .map(pod -> PodState.of(pod, now))
                 .toList());

@@ -26,7 +26,10 @@ import java.util.regex.Pattern;
 
 /** Finds the snapshot of a Snapshot that was created again without its status. */
 record EarlierSnapshot(
-        WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferences references, TargetCluster cluster, OwnObjects objects) {
+        WorkflowRun<Snapshot, SnapshotStatus> run,
+        SnapshotReferences references,
+        TargetCluster cluster,
+        OwnObjects objects) {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /**
@@ -41,22 +44,28 @@ record EarlierSnapshot(
         }
         SnapshotRepository repository = new SnapshotPrerequisites(resource, references).readable();
         ObjectMeta own = SnapshotWorkflow.counts(resource);
-        Optional<ConfigMap> orphan = objects.orphan(new ConfigMapBuilder().withMetadata(own).build());
+        Optional<ConfigMap> orphan =
+                objects.orphan(new ConfigMapBuilder().withMetadata(own).build());
         Optional<String> counted = orphan.flatMap(CountsFile::read)
                 .map(Counts::snapshot)
-                .filter(name -> name.matches(Pattern.quote(resource.getMetadata().getName()) + "-[0-9a-f]{8}"));
+                .filter(name ->
+                        name.matches(Pattern.quote(resource.getMetadata().getName()) + "-[0-9a-f]{8}"));
         Optional<String> known = Origin.isCopy(resource) ? Optional.of(SnapshotCounts.name(resource)) : counted;
-        Optional<SnapshotInfo> found = known.map(name -> require(repository, name)).or(() -> search(repository));
+        Optional<SnapshotInfo> found =
+                known.map(name -> require(repository, name)).or(() -> search(repository));
 
         boolean isPutBack = found.isPresent() || Origin.isUnknown(resource);
-        found.ifPresent(info -> run.annotate(Origin.annotation(resource, info.metadata().get(SnapshotMetadata.UID))));
-        orphan.filter(map -> isPutBack && (isEmpty(map) || (counted.isPresent() && counted.equals(found.map(SnapshotInfo::name)))))
+        found.ifPresent(
+                info -> run.annotate(Origin.annotation(resource, info.metadata().get(SnapshotMetadata.UID))));
+        orphan.filter(map -> isPutBack
+                        && (isEmpty(map) || (counted.isPresent() && counted.equals(found.map(SnapshotInfo::name)))))
                 .ifPresent(map -> objects.adopt(map, own));
         return found;
     }
 
     private static boolean isEmpty(ConfigMap map) {
-        return Copies.of(map.getData()).isEmpty() && Copies.of(map.getBinaryData()).isEmpty();
+        return Copies.of(map.getData()).isEmpty()
+                && Copies.of(map.getBinaryData()).isEmpty();
     }
 
     /** One answer without the snapshot is not sufficient, because the result is final. */
@@ -70,8 +79,10 @@ record EarlierSnapshot(
                 })
                 .orElseThrow(() -> new FailedException(
                         SnapshotReason.SnapshotMissing,
-                        "this Snapshot was created again without its status, and repository " + Registration.name(repository)
-                                + " does not have its snapshot " + name + ": it was deleted, or never taken. No new snapshot"
+                        "this Snapshot was created again without its status, and repository "
+                                + Registration.name(repository)
+                                + " does not have its snapshot " + name
+                                + ": it was deleted, or never taken. No new snapshot"
                                 + " is taken under an old name: create a Snapshot with another name"));
     }
 
@@ -95,7 +106,8 @@ record EarlierSnapshot(
                 .filter(this::hasOwnName)
                 .max(Comparator.comparing(info -> info.start().orElse(Instant.MIN)))
                 .filter(info -> isFromBackup
-                        || here.filter(uuid -> !uuid.equals(info.metadata().get(SnapshotMetadata.CLUSTER))).isPresent());
+                        || here.filter(uuid -> !uuid.equals(info.metadata().get(SnapshotMetadata.CLUSTER)))
+                                .isPresent());
     }
 
     /** Whether the operator has taken it for a Snapshot with the name of this one. */

@@ -65,9 +65,13 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
         return reconcile(
                 resource,
                 context,
-                resource.hasFinished() && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration()),
-                run -> run.resource().hasFinished() ? SnapshotWorkflow.finished(run) : new SnapshotWorkflow(
-                        run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
+                resource.hasFinished()
+                        && FinishedWorkflow.isDone(
+                                resource, resource.getStatus().observedGeneration()),
+                run -> run.resource().hasFinished()
+                        ? SnapshotWorkflow.finished(run)
+                        : new SnapshotWorkflow(
+                                run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
     }
 
     @Override

@@ -139,14 +139,14 @@ final class SnapshotReport {
                 .filter(e -> !e.getValue().isCounted())
                 .map(e -> e.getKey() + " (" + shortened(e.getValue().uncounted()) + ")")
                 .toList();
-        String message =
-                info.indices().size() + " indices with " + info.shards().total() + " shards, "
-                        + counts.documents() + " documents" + others(info)
+        String message = info.indices().size() + " indices with "
+                + info.shards().total() + " shards, "
+                + counts.documents() + " documents" + others(info)
                 + (Origin.isCopy(resource) ? ". No new snapshot was taken: this one is from " + endOf(info) : "")
-                        + (uncounted.isEmpty()
-                                ? ""
-                                : ". A Restore cannot compare these indices, because they were not counted: "
-                                        + ShortList.of(uncounted, LISTED));
+                + (uncounted.isEmpty()
+                        ? ""
+                        : ". A Restore cannot compare these indices, because they were not counted: "
+                                + ShortList.of(uncounted, LISTED));
         return with(ended(info, counts, endOf(info)), "True", SnapshotReason.Completed, message, null);
     }
 

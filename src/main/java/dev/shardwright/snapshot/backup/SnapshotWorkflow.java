@@ -74,7 +74,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                 new EarlierSnapshot(run, references, cluster, objects)
                         .find()
                         .ifPresentOrElse(
-                                info -> run.write(report().foundAgain(info, counts(run.resource()).getName())),
+                                info -> run.write(report().foundAgain(
+                                                info, counts(run.resource()).getName())),
                                 this::prepare);
             }
             run.annotate(Origin.annotation(run.resource())); // if an earlier version of the operator has started it

@@ -33,7 +33,10 @@ record EarlierMigration(
         Optional<MigrationMark> mark = MigrationMark.read(migration, clusters.target())
                 .filter(found -> found.state() == MigrationMark.State.Succeeded);
         TrafficSwitch traffic = new TrafficSwitch(migration);
-        if (mark.isPresent() && traffic.isWanted() && traffic.problem().isEmpty() && references.service(migration).isEmpty()) {
+        if (mark.isPresent()
+                && traffic.isWanted()
+                && traffic.problem().isEmpty()
+                && references.service(migration).isEmpty()) {
             traffic.pointingTo(migration.getSpec().target(), Optional.empty()).ifPresent(references::apply);
         }
         return mark.map(report()::succeededBefore);
@@ -43,23 +46,28 @@ record EarlierMigration(
         Migration migration = run.resource();
         Optional<MigrationMark> mark = migration.getSpec().cutover() == null
                 ? Optional.empty()
-                : MigrationMark.read(migration, clusters.source()).filter(found -> found.state() != MigrationMark.State.Open);
+                : MigrationMark.read(migration, clusters.source())
+                        .filter(found -> found.state() != MigrationMark.State.Open);
         if (mark.isEmpty()) {
-            return Optional.of(report().putBack("this Migration is a copy from a backup of Kubernetes, and the target does"
-                            + " not show that it has succeeded. Nothing was changed. Check which cluster the application"
-                            + " uses, and whether the source accepts writes. If it uses the source, delete the copied"
-                            + " indices on the target, and create a Migration with another name"))
+            return Optional.of(
+                            report().putBack("this Migration is a copy from a backup of Kubernetes, and the target does"
+                                    + " not show that it has succeeded. Nothing was changed. Check which cluster the application"
+                                    + " uses, and whether the source accepts writes. If it uses the source, delete the copied"
+                                    + " indices on the target, and create a Migration with another name"))
                     .filter(status -> isFromBackup() && MigrationWorkflow.move(migration) != Move.RollBack);
         }
-        boolean usesTarget = new TrafficSwitch(migration).pointsTo(migration.getSpec().target(), references.service(migration));
+        boolean usesTarget =
+                new TrafficSwitch(migration).pointsTo(migration.getSpec().target(), references.service(migration));
         if (mark.get().state() == MigrationMark.State.Blocked && !usesTarget) {
             return Optional.of(report().interrupted(mark.get()));
         }
-        return Optional.of(report().putBack("a Migration of this name has started to switch the application to the target at "
-                + mark.get().at() + ", so the source may be outdated. The target does not show that, for example because"
-                + " its volumes are new: restore it from its own snapshots. Nothing was changed. These indices of the"
-                + " source stay blocked: " + ShortList.of(mark.get().blocked())
-                + ". To use the source again, remove their setting index.blocks.write"));
+        return Optional.of(
+                report().putBack("a Migration of this name has started to switch the application to the target at "
+                        + mark.get().at()
+                        + ", so the source may be outdated. The target does not show that, for example because"
+                        + " its volumes are new: restore it from its own snapshots. Nothing was changed. These indices of the"
+                        + " source stay blocked: " + ShortList.of(mark.get().blocked())
+                        + ". To use the source again, remove their setting index.blocks.write"));
     }
 
     private boolean isFromBackup() {
@@ -80,13 +88,15 @@ record EarlierMigration(
     }
 
     private void markSuccess() {
-        MigrationMark mark = MigrationMark.of(MigrationMark.State.Succeeded, run.resource().getStatus(), run.now());
+        MigrationMark mark =
+                MigrationMark.of(MigrationMark.State.Succeeded, run.resource().getStatus(), run.now());
         mark.write(run.resource(), clusters.target());
         if (run.resource().getStatus().switchedAt() != null) {
             try {
                 mark.write(run.resource(), clusters.source());
             } catch (WaitingException e) {
-                // The source may not exist any more. It has had a mark since the switch, unless an earlier version made it.
+                // The source may not exist any more. It has had a mark since the switch, unless an earlier version made
+                // it.
             }
         }
     }

@@ -63,6 +63,11 @@ record MigrationMark(State state, String at, String blockedAt, List<String> bloc
 
     private static String name(Migration migration) {
         MigrationSpec spec = migration.getSpec();
-        return Marks.name(migration, spec.source().clusterName(), spec.target().clusterName(), spec.indices(), spec.cutover() != null);
+        return Marks.name(
+                migration,
+                spec.source().clusterName(),
+                spec.target().clusterName(),
+                spec.indices(),
+                spec.cutover() != null);
     }
 }

@@ -56,7 +56,8 @@ public final class MigrationReconciler
         if (isOver) {
             references.releaseSecrets(resource);
         }
-        boolean isDone = isOver && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration());
+        boolean isDone =
+                isOver && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration());
         return reconcile(resource, context, isDone, run -> {
             MigrationWorkflow workflow = new MigrationWorkflow(run, references, clusters);
             return MigrationWorkflow.isOver(run.resource()) ? workflow.earlier().finished() : workflow;

@@ -210,7 +210,8 @@ final class MigrationReport {
     MigrationStatus succeededBefore(MigrationMark mark) {
         boolean isSwitched = migration.getSpec().cutover() != null;
         SnapshotReason reason = isSwitched ? SnapshotReason.Switched : SnapshotReason.AlreadyRestored;
-        String message = "a Migration of this name has succeeded at " + mark.at() + ". Nothing was copied or blocked now";
+        String message =
+                "a Migration of this name has succeeded at " + mark.at() + ". Nothing was copied or blocked now";
         return succeeded(
                 recalled(mark)
                         .phase(isSwitched ? Phase.Switched : Phase.Ended)

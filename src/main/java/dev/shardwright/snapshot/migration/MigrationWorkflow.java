@@ -106,7 +106,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private void step() {
-        if (phase() == null && move(migration()) == Move.RollBack && continuesAs(earlier().status())) {
+        if (phase() == null
+                && move(migration()) == Move.RollBack
+                && continuesAs(earlier().status())) {
             return;
         }
         if (move(migration()) == Move.RollBack && phase() != Phase.RollingBack) {

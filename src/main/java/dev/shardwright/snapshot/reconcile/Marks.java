@@ -63,9 +63,11 @@ public record Marks(TargetCluster cluster) {
             }
             case Reply.Failure<Outcome<T>>(var problem, var message) ->
                 NOT_OFFERED.contains(problem)
-                        ? api.dataStreams().then(answered -> request.get() instanceof Reply.Failure<Outcome<T>> again && again.problem() == problem
-                                ? Reply.answer(without)
-                                : Reply.<T>failure(problem, message))
+                        ? api.dataStreams()
+                                .then(answered -> request.get() instanceof Reply.Failure<Outcome<T>> again
+                                                && again.problem() == problem
+                                        ? Reply.answer(without)
+                                        : Reply.<T>failure(problem, message))
                         : Reply.failure(problem, message);
         };
     }

@@ -57,7 +57,9 @@ public final class ResultConditions {
             CustomResource<?, ? extends HasConditions> resource, Instant now, List<Condition> conditions) {
         return Stream.concat(
                         conditions.stream().filter(condition -> !isDerived(condition)),
-                        Conditions.find(conditions, "Succeeded").flatMap(result -> derived(resource, now, result)).stream())
+                        Conditions.find(conditions, "Succeeded")
+                                .flatMap(result -> derived(resource, now, result))
+                                .stream())
                 .toList();
     }
 
@@ -67,7 +69,9 @@ public final class ResultConditions {
 
     /** Whether a finished resource has the condition that its result requires. */
     static boolean isComplete(CustomResource<?, ? extends HasConditions> resource) {
-        return Conditions.find(resource, "Succeeded").filter(ResultConditions::isFailure).isEmpty()
+        return Conditions.find(resource, "Succeeded")
+                        .filter(ResultConditions::isFailure)
+                        .isEmpty()
                 || Conditions.isTrue(resource, STALLED);
     }
 
@@ -92,7 +96,8 @@ public final class ResultConditions {
                 .build());
     }
 
-    private static boolean hasLasted(CustomResource<?, ? extends HasConditions> resource, Instant now, Condition result) {
+    private static boolean hasLasted(
+            CustomResource<?, ? extends HasConditions> resource, Instant now, Condition result) {
         return since(resource, STALLED, result).isPresent()
                 || since(resource, RECONCILING, result)
                         .flatMap(Timestamps::parse)
@@ -104,7 +109,8 @@ public final class ResultConditions {
     private static Optional<String> since(
             CustomResource<?, ? extends HasConditions> resource, String type, Condition result) {
         return Conditions.find(resource, type)
-                .filter(before -> before.getStatus().equals("True") && before.getReason().equals(result.getReason()))
+                .filter(before ->
+                        before.getStatus().equals("True") && before.getReason().equals(result.getReason()))
                 .map(Condition::getLastTransitionTime);
     }
 

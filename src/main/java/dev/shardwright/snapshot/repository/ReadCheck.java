@@ -30,7 +30,9 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal) 
      */
     Optional<String> read(Optional<String> known) {
         // The client sends no name that could be a pattern, such as -a.
-        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0))).filter(this::canRead).isPresent()) {
+        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0)))
+                .filter(this::canRead)
+                .isPresent()) {
             return known;
         }
         Optional<String> newest = list().stream()
@@ -73,8 +75,10 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal) 
         Diagnosis diagnosis = Diagnosis.of(why);
         return new FailedException(
                 diagnosis.reason(),
-                "the snapshots cannot be read: " + diagnosis.message() + ". If files in the storage location were deleted,"
+                "the snapshots cannot be read: " + diagnosis.message()
+                        + ". If files in the storage location were deleted,"
                         + " put them back, or delete the damaged snapshot. Elasticsearch reads the location anew when the"
-                        + " repository is registered again: DELETE /_snapshot/" + found.name() + " deletes no snapshot");
+                        + " repository is registered again: DELETE /_snapshot/" + found.name()
+                        + " deletes no snapshot");
     }
 }

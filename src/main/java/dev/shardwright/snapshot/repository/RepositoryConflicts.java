@@ -104,7 +104,9 @@ final class RepositoryConflicts {
 
     private static boolean wasVerified(SnapshotRepository repository) {
         return repository.getStatus() != null
-                && Registration.of(repository).digest().equals(repository.getStatus().registered());
+                && Registration.of(repository)
+                        .digest()
+                        .equals(repository.getStatus().registered());
     }
 
     /** Whether it has never written, because it is a second writer itself. Resources that are put back have new ages. */

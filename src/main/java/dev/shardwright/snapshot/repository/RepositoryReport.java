@@ -81,8 +81,12 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                         + wanted.name()
                         + ", which deletes no snapshot";
         String proof = (nodes == 1 ? "1 node has" : nodes + " nodes have")
-                + (resource.getSpec().readOnly() || shown.isReadOnly() ? " read from it" : " written to it and read from it")
-                + (read.isEmpty() && shown.hidesMissingLocation() ? ". The directory has no snapshot, or does not exist" : "");
+                + (resource.getSpec().readOnly() || shown.isReadOnly()
+                        ? " read from it"
+                        : " written to it and read from it")
+                + (read.isEmpty() && shown.hidesMissingLocation()
+                        ? ". The directory has no snapshot, or does not exist"
+                        : "");
         return next().uuid(found.uuid().orElse(null))
                 .verifiedAt(Timestamps.text(at))
                 .verifiedNodes(nodes)
@@ -113,7 +117,9 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
 
     /** The snapshot that the last check of the same registration has read. */
     Optional<String> readSnapshot() {
-        return written().filter(s -> wanted.digest().equals(s.registered())).map(SnapshotRepositoryStatus::readSnapshot);
+        return written()
+                .filter(s -> wanted.digest().equals(s.registered()))
+                .map(SnapshotRepositoryStatus::readSnapshot);
     }
 
     private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
@@ -143,7 +149,8 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                                 ConditionType.Stalled.name(),
                                 "True",
                                 reason,
-                                "the repository could not be checked for " + LONGEST_WAIT.toMinutes() + " minutes: " + message))
+                                "the repository could not be checked for " + LONGEST_WAIT.toMinutes() + " minutes: "
+                                        + message))
                 : DeploymentHealth.withStalled(result);
     }
 

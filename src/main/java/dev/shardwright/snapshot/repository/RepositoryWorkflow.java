@@ -96,7 +96,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 if (isNew || !isVerifiedByEarlierProcess()) {
                     verify();
                 } else {
-                    memory.verification = Optional.of(new Verification(NO_CREDENTIALS, clusterUuid(), Optional.empty()));
+                    memory.verification =
+                            Optional.of(new Verification(NO_CREDENTIALS, clusterUuid(), Optional.empty()));
                 }
             }
             run.write(report().unchanged());

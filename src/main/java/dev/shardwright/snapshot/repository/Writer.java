@@ -23,13 +23,13 @@ record Writer(StorageLocation location, Optional<String> uuid) {
      *
      * @param credentials finds the Secret of a repository
      */
-    static Optional<Writer> of(SnapshotRepository resource, Function<SnapshotRepository, Optional<Secret>> credentials) {
+    static Optional<Writer> of(
+            SnapshotRepository resource, Function<SnapshotRepository, Optional<Secret>> credentials) {
         // After a change of the spec, the status still describes the earlier location.
         return of(
-                resource,
-                credentials,
-                Optional.ofNullable(resource.getStatus())
-                        .filter(s -> Registration.of(resource).digest().equals(s.registered())));
+                resource, credentials, Optional.ofNullable(resource.getStatus()).filter(s -> Registration.of(resource)
+                        .digest()
+                        .equals(s.registered())));
     }
 
     private static Optional<Writer> of(
@@ -56,7 +56,8 @@ record Writer(StorageLocation location, Optional<String> uuid) {
     /** The same for the registration of another client. */
     static Optional<Writer> registered(SnapshotRepository resource, RepositoryInfo found) {
         return Optional.of(Registration.of(Registration.name(resource), found))
-                .filter(registration -> !registration.isReadOnly() && !resource.getSpec().readOnly())
+                .filter(registration ->
+                        !registration.isReadOnly() && !resource.getSpec().readOnly())
                 .map(registration -> new Writer(location(resource, registration, Map.of()), found.uuid()));
     }
 

@@ -48,7 +48,8 @@ final class EarlierRestore {
         }
         return recoveries.stream()
                 .filter(shard -> shard.source()
-                        .filter(source -> source.snapshot().equals(record.place().snapshot()))
+                        .filter(source ->
+                                source.snapshot().equals(record.place().snapshot()))
                         .isPresent())
                 .map(ShardRecovery::index)
                 .findFirst();

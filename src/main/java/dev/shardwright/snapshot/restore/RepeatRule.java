@@ -19,7 +19,11 @@ import java.util.Optional;
  * @param restoredBefore an index that it would overwrite, and that was restored from this snapshot
  */
 record RepeatRule(
-        Restore restore, String snapshot, Map<String, String> marks, boolean isHarmless, Optional<String> restoredBefore) {
+        Restore restore,
+        String snapshot,
+        Map<String, String> marks,
+        boolean isHarmless,
+        Optional<String> restoredBefore) {
     private static final String AGAIN = ". To restore again, create a Restore with another name";
 
     /**
@@ -66,9 +70,10 @@ record RepeatRule(
             return Optional.of(marked(RestoreMark.read(marks.get(RestoreMark.name(restore)))));
         }
         if (Origin.isCopy(restore) || Origin.isUnknown(restore)) {
-            return Optional.of(new Refusal("this Restore is a copy from a backup of Kubernetes, and may have run before."
-                    + " The cluster does not show that, for example because its volumes are new. Nothing was restored"
-                    + AGAIN));
+            return Optional.of(
+                    new Refusal("this Restore is a copy from a backup of Kubernetes, and may have run before."
+                            + " The cluster does not show that, for example because its volumes are new. Nothing was restored"
+                            + AGAIN));
         }
         return restoredBefore
                 .filter(index -> marks.values().stream().map(RestoreMark::read).noneMatch(this::isOfSnapshot))
@@ -79,7 +84,8 @@ record RepeatRule(
     }
 
     private Refusal marked(RestoreMark mark) {
-        String ran = "a Restore of this name has started to restore snapshot " + mark.snapshot() + " at " + mark.startedAt();
+        String ran =
+                "a Restore of this name has started to restore snapshot " + mark.snapshot() + " at " + mark.startedAt();
         if (!Boolean.TRUE.equals(mark.succeeded())) {
             return new Refusal(
                     SnapshotReason.PutBack,
@@ -87,7 +93,8 @@ record RepeatRule(
                             + ". It is not repeated, because the indices may have newer documents: check them" + AGAIN,
                     Optional.ofNullable(mark.record()));
         }
-        return isOfSnapshot(mark) || LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
+        return isOfSnapshot(mark)
+                        || LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
                 ? new Refusal(
                         SnapshotReason.AlreadyRestored,
                         ran + ", and has succeeded. Nothing was changed now" + AGAIN,

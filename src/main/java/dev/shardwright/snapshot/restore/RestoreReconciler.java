@@ -67,8 +67,13 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
         return reconcile(
                 resource,
                 context,
-                resource.hasFinished() && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration()),
-                run -> run.resource().hasFinished() ? EarlierRestore.finished(run, references, clusters) : new RestoreWorkflow(run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
+                resource.hasFinished()
+                        && FinishedWorkflow.isDone(
+                                resource, resource.getStatus().observedGeneration()),
+                run -> run.resource().hasFinished()
+                        ? EarlierRestore.finished(run, references, clusters)
+                        : new RestoreWorkflow(
+                                run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
     }
 
     @Override

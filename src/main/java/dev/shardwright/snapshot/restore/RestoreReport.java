@@ -85,9 +85,11 @@ final class RestoreReport {
     /** The Restore was created again, and does not restore. It only sets back what an interrupted run has left. */
     RestoreStatus notRepeated(RepeatRule.Refusal why) {
         RestoreStatusBuilder next = why.interrupted()
-                .map(record -> at(Step.PuttingBack).startedAt(Timestamps.text(now)).record(record.text()))
+                .map(record ->
+                        at(Step.PuttingBack).startedAt(Timestamps.text(now)).record(record.text()))
                 .orElseGet(this::end);
-        return with(next, why.reason() == SnapshotReason.AlreadyRestored ? "True" : "False", why.reason(), why.message());
+        return with(
+                next, why.reason() == SnapshotReason.AlreadyRestored ? "True" : "False", why.reason(), why.message());
     }
 
     /** The restore is possible, and the spec requests only the check. */

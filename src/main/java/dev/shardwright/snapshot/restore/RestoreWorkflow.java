@@ -118,10 +118,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreRecord record = result.record();
         RepeatRule rule = EarlierRestore.read(run.resource(), cluster(record.place()), record, facts);
         RestoreRecord next = spec().includeGlobalState() ? record.withMarks(rule.marks()) : record;
-        return rule.refusal()
-                .map(report(record)::notRepeated)
-                .orElseGet(() -> report(record)
-                        .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
+        return rule.refusal().map(report(record)::notRepeated).orElseGet(() -> report(record)
+                .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
     }
 
     private PreflightCheck.Result runPreflight(Place place, RestoreFacts facts) {

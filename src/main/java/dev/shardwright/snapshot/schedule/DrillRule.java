@@ -101,11 +101,13 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
 
     /** The temporary cluster of such a drill would run without an end, and have the name that the next drill needs. */
     private static Optional<Change> deleteLeftOver(ScheduleView view) {
-        Stream<HasMetadata> temporary = Stream.concat(view.all().repositories().stream(), view.all().clusters().stream());
+        Stream<HasMetadata> temporary =
+                Stream.concat(view.all().repositories().stream(), view.all().clusters().stream());
         return Stream.<HasMetadata>concat(view.all().restores().stream(), temporary.filter(object -> view.mayDrill()))
                 .filter(object -> DrillRun.isLeftOver(view.schedule(), object) && !object.isMarkedForDeletion())
                 .findFirst()
-                .map(object -> new Change.Delete(object, "it is left from a drill of an earlier schedule of this name"));
+                .map(object ->
+                        new Change.Delete(object, "it is left from a drill of an earlier schedule of this name"));
     }
 
     private static Optional<Change> deleteOldDrill(ScheduleView view) {

@@ -105,9 +105,11 @@ record Run(Snapshot snapshot, Instant due) {
      * @param nextRepository the SnapshotRepository of the next run
      */
     boolean delaysNextRun(String nextRepository) {
-        boolean hasOwnProblem = succeeded().filter(SnapshotReason.NameTaken::isOf).isPresent()
-                || (Conditions.isTrue(snapshot, ConditionType.Stalled.name()) && !repository().equals(nextRepository));
-        return isInProgress() && !Origin.isCopy(snapshot)  && !hasOwnProblem;
+        boolean hasOwnProblem =
+                succeeded().filter(SnapshotReason.NameTaken::isOf).isPresent()
+                        || (Conditions.isTrue(snapshot, ConditionType.Stalled.name())
+                                && !repository().equals(nextRepository));
+        return isInProgress() && !Origin.isCopy(snapshot) && !hasOwnProblem;
     }
 
     /** Whether it was successful and is kept. */

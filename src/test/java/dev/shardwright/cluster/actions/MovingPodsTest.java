@@ -7,7 +7,6 @@ import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.kubernetes.Children;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.plan.Plan;
@@ -15,6 +14,7 @@ import dev.shardwright.elasticsearch.ClusterHealth.Status;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.kubernetes.Applier;
+import dev.shardwright.kubernetes.Children;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -46,7 +46,8 @@ class MovingPodsTest {
     }
 
     private static Scene crashing(Scene scene, String node) {
-        return scene.pod(node, pod -> pod.crashing(1, "Error", "unknown setting")).answers(a -> a.without(node));
+        return scene.pod(node, pod -> pod.crashing(1, "Error", "unknown setting"))
+                .answers(a -> a.without(node));
     }
 
     @ParameterizedTest
@@ -155,7 +156,10 @@ class MovingPodsTest {
     }
 
     private static Scene notJoinedFor(int seconds) {
-        return three().pod("es-data-2", pod -> pod.runningSince(Fixtures.NOW.minusSeconds(seconds).toString()))
+        return three().pod(
+                        "es-data-2",
+                        pod -> pod.runningSince(
+                                Fixtures.NOW.minusSeconds(seconds).toString()))
                 .answers(a -> a.without("es-data-2"));
     }
 
@@ -183,7 +187,11 @@ class MovingPodsTest {
     void zonesStayIfTheyCannotBeReadOrAreThoseOfAnotherKey() {
         zones.put("host", "z1");
         act(three().with(ZONES).with("paused: true"));
-        act(three().behind("master").behind("data").wantsWith(ZONES).with("paused: true").zone("es-data-0", "z2"));
+        act(three().behind("master")
+                .behind("data")
+                .wantsWith(ZONES)
+                .with("paused: true")
+                .zone("es-data-0", "z2"));
         assertThat(zones).isEqualTo(Map.of("host", "z1"));
     }
 
@@ -266,12 +274,17 @@ class MovingPodsTest {
 
         @Override
         public <T extends HasMetadata> Optional<T> get(Class<T> kind, String namespace, String name) {
-            return Optional.ofNullable(budgets.get(name)).filter(kind::isInstance).map(kind::cast);
+            return Optional.ofNullable(budgets.get(name))
+                    .filter(kind::isInstance)
+                    .map(kind::cast);
         }
 
         @Override
         public <T extends HasMetadata> List<T> list(Class<T> kind, ElasticCluster cluster) {
-            return budgets.values().stream().filter(kind::isInstance).map(kind::cast).toList();
+            return budgets.values().stream()
+                    .filter(kind::isInstance)
+                    .map(kind::cast)
+                    .toList();
         }
 
         @Override

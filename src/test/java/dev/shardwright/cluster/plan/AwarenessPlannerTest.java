@@ -36,29 +36,44 @@ class AwarenessPlannerTest {
     @Test
     void isSetWhenAllDataNodesHaveTheAttribute() {
         assertThat(onHosts("a", "a", "b").steps()).containsExactly(ON);
-        assertThat(onHosts("a", "a", "b").answers(a -> a.temporaryAwareness(HOST)).steps()).isEmpty();
+        assertThat(onHosts("a", "a", "b")
+                        .answers(a -> a.temporaryAwareness(HOST))
+                        .steps())
+                .isEmpty();
     }
 
     @Test
     void isNotSetWhileANodeOfAnEarlierOperatorLacksTheAttribute() {
         assertThat(onHosts("a", null, "b").steps()).isEmpty();
-        assertThat(onHosts("a", null, "b").answers(a -> a.temporaryAwareness(HOST)).steps()).containsExactly(OFF);
+        assertThat(onHosts("a", null, "b")
+                        .answers(a -> a.temporaryAwareness(HOST))
+                        .steps())
+                .containsExactly(OFF);
     }
 
     @Test
     void isNotSetForOneDataNodeOrWithoutFacts() {
-        assertThat(attribute(Scene.running("data 1 master,data"), HOST, "a").steps()).isEmpty();
-        assertThat(onHosts("a", "a", "b").failing(FailureKind.TIMED_OUT).steps()).isEmpty();
+        assertThat(attribute(Scene.running("data 1 master,data"), HOST, "a").steps())
+                .isEmpty();
+        assertThat(onHosts("a", "a", "b").failing(FailureKind.TIMED_OUT).steps())
+                .isEmpty();
     }
 
     @Test
     void oneHostForAllNodesForbidsNothing() {
-        assertThat(onHosts("a", "a", "a").answers(a -> a.temporaryAwareness(HOST)).steps()).isEmpty();
+        assertThat(onHosts("a", "a", "a")
+                        .answers(a -> a.temporaryAwareness(HOST))
+                        .steps())
+                .isEmpty();
     }
 
     @Test
     void isRemovedIfATierHasOnlyOneHost() {
-        Scene scene = attribute(Scene.running("master 3 master", "data 2 data_hot,data_content", "warm 1 data_warm"), HOST, "a", "a")
+        Scene scene = attribute(
+                        Scene.running("master 3 master", "data 2 data_hot,data_content", "warm 1 data_warm"),
+                        HOST,
+                        "a",
+                        "a")
                 .answers(a -> a.attribute("es-warm-0", HOST, "b")
                         .temporaryAwareness(HOST)
                         .shards("logs/0: es-data-0 -")
@@ -75,32 +90,37 @@ class AwarenessPlannerTest {
 
     @Test
     void staysForAnIndexThatIsOnAllNodes() {
-        Scene scene = onHosts("a", "a", "a", "b")
-                .answers(a -> a.temporaryAwareness(HOST).shards("all/0: es-data-0 es-data-1 es-data-2 es-data-3").autoExpands("all"));
+        Scene scene = onHosts("a", "a", "a", "b").answers(a -> a.temporaryAwareness(HOST)
+                .shards("all/0: es-data-0 es-data-1 es-data-2 es-data-3")
+                .autoExpands("all"));
         assertThat(scene.steps()).isEmpty();
     }
 
     @Test
     void isRemovedForTheDrainOfTheLastNodeOfAHost() {
-        Scene scene = onHosts("a", "a", "b").answers(a -> a.temporaryAwareness(HOST)).wants("master 3 master", "data 2 data");
+        Scene scene =
+                onHosts("a", "a", "b").answers(a -> a.temporaryAwareness(HOST)).wants("master 3 master", "data 2 data");
         assertThat(scene.steps()).containsExactly(new ElasticsearchStep.Drain(Set.of("es-data-2")), OFF);
     }
 
     @Test
     void staysForADrainThatLeavesEnoughHosts() {
-        Scene scene = onHosts("a", "b", "c").answers(a -> a.temporaryAwareness(HOST)).wants("master 3 master", "data 2 data");
+        Scene scene =
+                onHosts("a", "b", "c").answers(a -> a.temporaryAwareness(HOST)).wants("master 3 master", "data 2 data");
         assertThat(scene.steps()).containsExactly(new ElasticsearchStep.Drain(Set.of("es-data-2")));
     }
 
     @Test
     void keepsTheZones() {
-        Scene scene = attribute(onHosts("a", "a", "b").with(ZONES), ZONE, "z", "z", "z").answers(a -> a.setting(KEY, ZONE));
+        Scene scene = attribute(onHosts("a", "a", "b").with(ZONES), ZONE, "z", "z", "z")
+                .answers(a -> a.setting(KEY, ZONE));
         assertThat(scene.steps()).containsExactly(new ElasticsearchStep.SetAwareness(List.of(ZONE, HOST)));
     }
 
     @Test
     void dropsTheZonesBeforeNodesLoseTheirAttribute() {
-        Scene scene = attribute(onHosts("a", "a", "b"), ZONE, "y", "y", "z").answers(a -> a.temporaryAwareness(ZONE, HOST));
+        Scene scene =
+                attribute(onHosts("a", "a", "b"), ZONE, "y", "y", "z").answers(a -> a.temporaryAwareness(ZONE, HOST));
         assertThat(scene.steps()).containsExactly(ON);
     }
 
@@ -110,7 +130,8 @@ class AwarenessPlannerTest {
                 .answers(a -> a.temporaryAwareness(ZONE, HOST))
                 .wants("master 3 master", "data 2 data");
         assertThat(scene.blockedBy("es-data-2")).contains(NodeRule.NoRoomForShards);
-        assertThat(scene.node("es-data-2").message()).contains("allocation awareness (zone) allows only 1 of the 2 copies of logs[0]");
+        assertThat(scene.node("es-data-2").message())
+                .contains("allocation awareness (zone) allows only 1 of the 2 copies of logs[0]");
         assertThat(scene.steps()).isEmpty();
     }
 
@@ -120,7 +141,9 @@ class AwarenessPlannerTest {
                 .answers(a -> a.temporaryAwareness(ZONE, HOST).shards("logs/0: es-data-0 es-data-1 es-data-3 -"))
                 .changed();
         assertThat(scene.replaced()).hasSize(1);
-        assertThat(scene.answers(a -> a.shards("logs/0: es-data-0 es-data-3 - -")).replaced()).isEmpty();
+        assertThat(scene.answers(a -> a.shards("logs/0: es-data-0 es-data-3 - -"))
+                        .replaced())
+                .isEmpty();
     }
 
     @Test
@@ -133,10 +156,19 @@ class AwarenessPlannerTest {
 
     @Test
     void awarenessOfAUserStays() {
-        assertThat(onHosts("a", "a", "b").answers(a -> a.persistentAwareness("rack")).steps()).isEmpty();
-        assertThat(onHosts("a", "a", "b").answers(a -> a.temporaryAwareness("rack")).steps()).isEmpty();
-        assertThat(onHosts("a", "a", "b").answers(a -> a.setting(KEY, "rack")).steps()).isEmpty();
-        assertThat(onHosts("a", "a", "b").answers(a -> a.temporaryAwareness(HOST).persistentAwareness("rack")).steps())
+        assertThat(onHosts("a", "a", "b")
+                        .answers(a -> a.persistentAwareness("rack"))
+                        .steps())
+                .isEmpty();
+        assertThat(onHosts("a", "a", "b")
+                        .answers(a -> a.temporaryAwareness("rack"))
+                        .steps())
+                .isEmpty();
+        assertThat(onHosts("a", "a", "b").answers(a -> a.setting(KEY, "rack")).steps())
+                .isEmpty();
+        assertThat(onHosts("a", "a", "b")
+                        .answers(a -> a.temporaryAwareness(HOST).persistentAwareness("rack"))
+                        .steps())
                 .containsExactly(OFF);
     }
 
@@ -147,6 +179,10 @@ class AwarenessPlannerTest {
                 "config: {cluster: {routing.allocation: {awareness: {attributes: []}}}}"
             })
     void isRemovedWhenTheSpecGetsItsOwn(String field) {
-        assertThat(onHosts("a", "a", "b").with(field).answers(a -> a.temporaryAwareness(HOST)).steps()).containsExactly(OFF);
+        assertThat(onHosts("a", "a", "b")
+                        .with(field)
+                        .answers(a -> a.temporaryAwareness(HOST))
+                        .steps())
+                .containsExactly(OFF);
     }
 }

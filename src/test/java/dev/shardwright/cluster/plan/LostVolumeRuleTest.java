@@ -37,7 +37,10 @@ class LostVolumeRuleTest {
     private static List<String> deleted(Scene scene) {
         return scene.plan().actions().stream()
                 .filter(KubernetesAction.ReplaceVolume.class::isInstance)
-                .map(action -> ((KubernetesAction.ReplaceVolume) action).claim().getMetadata().getName())
+                .map(action -> ((KubernetesAction.ReplaceVolume) action)
+                        .claim()
+                        .getMetadata()
+                        .getName())
                 .toList();
     }
 
@@ -56,8 +59,14 @@ class LostVolumeRuleTest {
         return Stream.of(
                 Named.of("the host exists", s -> s.world(w -> w.volumeHost(NODE, new VolumeHost.Present()))),
                 Named.of("the host is unknown", s -> s.world(w -> w.volumeHost(NODE, new VolumeHost.Unknown(false)))),
-                Named.of("it may come back", s -> s.world(w -> w.volumeHost(NODE, new VolumeHost.Gone("h", NOW.minusSeconds(601), NOW.minusSeconds(5))))),
-                Named.of("the reading is old", s -> s.world(w -> w.volumeHost(NODE, new VolumeHost.Gone("h", NOW.minusSeconds(900), NOW.minusSeconds(31))))),
+                Named.of(
+                        "it may come back",
+                        s -> s.world(w -> w.volumeHost(
+                                NODE, new VolumeHost.Gone("h", NOW.minusSeconds(601), NOW.minusSeconds(5))))),
+                Named.of(
+                        "the reading is old",
+                        s -> s.world(w -> w.volumeHost(
+                                NODE, new VolumeHost.Gone("h", NOW.minusSeconds(900), NOW.minusSeconds(31))))),
                 Named.of("the pod has a host", s -> s.pod(NODE, pod -> pod.running())),
                 Named.of("the cluster is paused", s -> s.wantsWith("paused: true")),
                 Named.of("no answer", s -> s.failing(FailureKind.TIMED_OUT)),
@@ -70,9 +79,13 @@ class LostVolumeRuleTest {
                 Named.of("a shard is being restored", s -> s.answers(a -> a.shards("logs/0: ~es-data-0 -"))),
                 Named.of("the other copy has no pod", s -> s.podless("es-data-0")),
                 Named.of("the claim of the other copy is deleted", s -> s.world(w -> w.deleteClaim("es-data-0"))),
-                Named.of("no majority is ready", s -> s.podless("es-master-1").podless("es-master-2").podless("es-master-3")),
-                Named.of("another node starts with a new volume", s -> s.away("es-data-1").unlabelled("es-data-1")),
-                Named.of("another node has no claim yet", s -> s.away("es-data-1").withoutClaim("es-data-1")));
+                Named.of(
+                        "no majority is ready",
+                        s -> s.podless("es-master-1").podless("es-master-2").podless("es-master-3")),
+                Named.of("another node starts with a new volume", s -> s.away("es-data-1")
+                        .unlabelled("es-data-1")),
+                Named.of("another node has no claim yet", s -> s.away("es-data-1")
+                        .withoutClaim("es-data-1")));
     }
 
     @ParameterizedTest
@@ -83,7 +96,8 @@ class LostVolumeRuleTest {
 
     @Test
     void isKeptByDefault() {
-        assertThat(deleted(lose(Scene.running("master 3 master", "data 3 data"), NODE, GONE))).isEmpty();
+        assertThat(deleted(lose(Scene.running("master 3 master", "data 3 data"), NODE, GONE)))
+                .isEmpty();
     }
 
     @Test
@@ -108,7 +122,11 @@ class LostVolumeRuleTest {
         Scene waiting = lose(cluster(), NODE, new VolumeHost.Gone("h", NOW.minusSeconds(60), NOW));
         assertThat(waiting.plan().changesNodes()).isFalse();
         assertThat(waiting.node(NODE).message()).endsWith("after 2026-05-01T12:09:00Z");
-        assertThat(lose(cluster(), NODE, GONE).answers(a -> a.detailsAge(null)).plan().changesNodes()).isTrue();
+        assertThat(lose(cluster(), NODE, GONE)
+                        .answers(a -> a.detailsAge(null))
+                        .plan()
+                        .changesNodes())
+                .isTrue();
     }
 
     @Test
@@ -120,8 +138,10 @@ class LostVolumeRuleTest {
 
     @Test
     void aMasterWaitsUntilTheLastNewOneVotes() {
-        Scene scene = lose(cluster(), "es-master-4", GONE).answers(a -> a.voters("es-master-0", "es-master-1", "es-master-2", "gone", "es-master-4"));
+        Scene scene = lose(cluster(), "es-master-4", GONE)
+                .answers(a -> a.voters("es-master-0", "es-master-1", "es-master-2", "gone", "es-master-4"));
         assertThat(deleted(scene)).isEmpty();
-        assertThat(deleted(scene.answers(a -> a.voters("es-master-0", "es-master-1", "es-master-2")))).containsExactly("data-es-master-4");
+        assertThat(deleted(scene.answers(a -> a.voters("es-master-0", "es-master-1", "es-master-2"))))
+                .containsExactly("data-es-master-4");
     }
 }

@@ -99,7 +99,6 @@ class MoveRegistrationTest {
                         away().wants("master 3 master", "data 2 data").away("es-master-1"),
                         away().unlabelled(NODE).away("es-master-1"),
                         away().world(w -> w.volumeHost(NODE, gone))))
-                .allSatisfy(scene ->
-                        assertThat(steps(registered(scene, END))).containsExactly(new ForgetShutdown(ID)));
+                .allSatisfy(scene -> assertThat(steps(registered(scene, END))).containsExactly(new ForgetShutdown(ID)));
     }
 }

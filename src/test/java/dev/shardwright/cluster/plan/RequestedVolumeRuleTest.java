@@ -20,7 +20,8 @@ class RequestedVolumeRuleTest {
     }
 
     private static Scene requested() {
-        return request(Scene.running("master 3 master", "data 3 data"), NODE).answers(a -> a.shards("logs/0: es-data-0"));
+        return request(Scene.running("master 3 master", "data 3 data"), NODE)
+                .answers(a -> a.shards("logs/0: es-data-0"));
     }
 
     private static Scene drained() {
@@ -40,7 +41,9 @@ class RequestedVolumeRuleTest {
 
     @Test
     void isDrainedOnlyWithoutShardsAndWithTheFilter() {
-        assertThat(drained().node(NODE).message()).startsWith("Drained: ").contains("kubectl delete pvc --wait=false data-es-data-0");
+        assertThat(drained().node(NODE).message())
+                .startsWith("Drained: ")
+                .contains("kubectl delete pvc --wait=false data-es-data-0");
         assertThat(drained().plan().actions()).isEmpty();
         assertThat(drained().steps()).isEmpty();
         assertThat(Set.of(
@@ -60,7 +63,9 @@ class RequestedVolumeRuleTest {
 
     @Test
     void theDrainEndsWithoutTheAnnotation() {
-        assertThat(Scene.running("master 3 master", "data 3 data").answers(a -> a.draining(NODE)).steps())
+        assertThat(Scene.running("master 3 master", "data 3 data")
+                        .answers(a -> a.draining(NODE))
+                        .steps())
                 .containsExactly(new Drain(Set.of()));
     }
 
@@ -75,7 +80,9 @@ class RequestedVolumeRuleTest {
     void theOnlyMasterIsRefused() {
         assertThat(refusal(request(Scene.running("master 1 master", "data 2 data"), "es-master-0"), "es-master-0"))
                 .contains(ConditionReason.DataWouldBeLost);
-        assertThat(request(Scene.running("master 3 master", "data 2 data"), "es-master-0").node("es-master-0").message())
+        assertThat(request(Scene.running("master 3 master", "data 2 data"), "es-master-0")
+                        .node("es-master-0")
+                        .message())
                 .startsWith("Drained: ");
     }
 
@@ -85,6 +92,7 @@ class RequestedVolumeRuleTest {
         assertThat(second.steps()).isEmpty();
         assertThat(second.node(NODE).message()).contains("waits for es-data-2");
         assertThat(requested().away("es-data-1").steps()).isEmpty();
-        assertThat(requested().wants("master 3 master", "data 2 data").steps()).containsExactly(new Drain(Set.of("es-data-2")));
+        assertThat(requested().wants("master 3 master", "data 2 data").steps())
+                .containsExactly(new Drain(Set.of("es-data-2")));
     }
 }

@@ -97,9 +97,7 @@ class DesiredObjectsTest {
         List<PodDisruptionBudget> budgets = budgets(tiers, List.of(), true);
         assertThat(budgets.stream().map(DesiredObjectsTest::pools))
                 .containsExactlyInAnyOrder(
-                        List.of("bridge", "hot", "ml", "warm"),
-                        List.of("coord-a", "coord-b"),
-                        List.of("master"));
+                        List.of("bridge", "hot", "ml", "warm"), List.of("coord-a", "coord-b"), List.of("master"));
         assertThat(budgets).extracting(b -> b.getMetadata().getName()).doesNotHaveDuplicates();
     }
 

@@ -59,7 +59,14 @@ class PodTemplateTest {
             assertThat(c.getEnv())
                     .allMatch(e -> e.getValueFrom() == null || e.getValueFrom().getSecretKeyRef() == null)
                     .extracting(EnvVar::getName)
-                    .isSubsetOf("POD_NAME", "POD_UID", "POD_IP", "NODE_NAME", "MIN_MAP_COUNT", "ZONE_KEY", "SHARDWRIGHT_HOST");
+                    .isSubsetOf(
+                            "POD_NAME",
+                            "POD_UID",
+                            "POD_IP",
+                            "NODE_NAME",
+                            "MIN_MAP_COUNT",
+                            "ZONE_KEY",
+                            "SHARDWRIGHT_HOST");
             assertThat(String.join(" ", c.getCommand())).doesNotContainIgnoringCase("password");
         });
     }

@@ -36,7 +36,8 @@ record ScriptInFolder(Path root, String name) {
     /** Replaces a command that the script calls. */
     void command(String command, String body) throws IOException {
         Files.setPosixFilePermissions(
-                write("commands/" + command, "#!/bin/bash\n" + body + "\n"), PosixFilePermissions.fromString("rwx------"));
+                write("commands/" + command, "#!/bin/bash\n" + body + "\n"),
+                PosixFilePermissions.fromString("rwx------"));
     }
 
     /** Writes a file below the folder. */

@@ -172,7 +172,8 @@ class StopScriptTest {
         script.command("getent", "echo >>" + asked + "; exit 2");
         script.command(
                 "sleep",
-                "[ $1 != 1 ] || exit 0; until [ $(wc -l <" + asked + ") -gt 6 ]; do :; done; echo $1 >" + root + "/slept");
+                "[ $1 != 1 ] || exit 0; until [ $(wc -l <" + asked + ") -gt 6 ]; do :; done; echo $1 >" + root
+                        + "/slept");
         assertThat(script.run()).isZero();
         assertThat(root.resolve("slept")).hasContent("15");
     }

@@ -58,7 +58,9 @@ class TemplateOverlayTest {
                 .containsExactly("elasticsearch", "sidecar");
         Container node = merged.getSpec().getContainers().getFirst();
         assertThat(node.getImage()).isEqualTo(CLUSTER.getSpec().image(ElasticClusterSpec.REGISTRY));
-        assertThat(node.getEnv()).extracting(EnvVar::getName).containsExactly("POD_NAME", "POD_UID", "POD_IP", "SHARDWRIGHT_HOST", "EXTRA");
+        assertThat(node.getEnv())
+                .extracting(EnvVar::getName)
+                .containsExactly("POD_NAME", "POD_UID", "POD_IP", "SHARDWRIGHT_HOST", "EXTRA");
         assertThat(node.getEnv().getFirst().getValue()).isEqualTo("mine");
         assertThat(merged.getSpec().getInitContainers())
                 .isEqualTo(BASE.getSpec().getInitContainers());

@@ -337,7 +337,9 @@ class CredentialsManagerTest {
     @Test
     void theHttpCertificateHasTheNameOfTheServiceInBothDomains() {
         String service = "es-http." + cluster.getMetadata().getNamespace() + ".svc";
-        assertThat(new CertificateNames(cluster, new ClusterDomain("corp", true)).http().dnsNames())
+        assertThat(new CertificateNames(cluster, new ClusterDomain("corp", true))
+                        .http()
+                        .dnsNames())
                 .contains(service + ".corp", service + ".cluster.local");
     }
 }

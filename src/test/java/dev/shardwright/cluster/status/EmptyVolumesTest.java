@@ -83,8 +83,8 @@ class EmptyVolumesTest {
 
     @Test
     void podThatStartedEmptyAndWasReadyHasTheClusterState() {
-        Scene scene = withoutMaster(
-                420, p -> p.reports("empty", "none").running().condition("Ready", "False", ago(420)));
+        Scene scene =
+                withoutMaster(420, p -> p.reports("empty", "none").running().condition("Ready", "False", ago(420)));
         assertThat(stalled(scene)).doesNotContain("CannotElectMaster");
         assertThat(annotations(scene)).isEmpty();
     }

@@ -116,18 +116,16 @@ class GrowingVolumesTest {
 
     @Test
     void resizeOfSomeVolumesCanBeTakenBack() {
-        Scene scene = scene("1Gi", "2Gi", "2Gi")
-                .world(w -> w.volume(NODE, "2Gi", "1Gi")
-                        .annotateClaim(NODE, REQUESTED, "2Gi")
-                        .annotateClaim(OTHER, REQUESTED, "2Gi"));
+        Scene scene = scene("1Gi", "2Gi", "2Gi").world(w -> w.volume(NODE, "2Gi", "1Gi")
+                .annotateClaim(NODE, REQUESTED, "2Gi")
+                .annotateClaim(OTHER, REQUESTED, "2Gi"));
         assertThat(stalled(scene)).startsWith("False");
     }
 
     @Test
     void sizeBelowWhatTheVolumesHaveReachedIsRefusedAndBlocksNothing() {
-        Scene scene = scene("1Gi", "2Gi", "2Gi")
-                .changed()
-                .world(w -> w.annotateClaim(NODE, REQUESTED, "2Gi").annotateClaim(OTHER, REQUESTED, "2Gi"));
+        Scene scene = scene("1Gi", "2Gi", "2Gi").changed().world(w -> w.annotateClaim(NODE, REQUESTED, "2Gi")
+                .annotateClaim(OTHER, REQUESTED, "2Gi"));
         assertThat(stalled(scene))
                 .startsWith("True InvalidSpec")
                 .contains("spec.nodePools[data].storage.size cannot shrink from 2Gi to 1Gi");

@@ -39,7 +39,8 @@ class ProgressWatchTest {
     }
 
     private static Scene drain(String... shards) {
-        return cluster().wants("master 3 master", "data 2 data").answers(a -> a.draining("es-data-2").shards(shards));
+        return cluster().wants("master 3 master", "data 2 data").answers(a -> a.draining("es-data-2")
+                .shards(shards));
     }
 
     private static Scene notJoining() {
@@ -96,15 +97,20 @@ class ProgressWatchTest {
 
     @Test
     void restartThatWaitsForAReplica() {
-        AllocationExplanation retries = new AllocationExplanation("logs[0]", "no", "", Map.of("max_retry", "retry_failed"));
-        Scene scene = cluster().changed().answers(a -> a.shards("logs/0: es-data-0 -").explains(retries));
+        AllocationExplanation retries =
+                new AllocationExplanation("logs[0]", "no", "", Map.of("max_retry", "retry_failed"));
+        Scene scene =
+                cluster().changed().answers(a -> a.shards("logs/0: es-data-0 -").explains(retries));
         assertThat(run(15, scene)).startsWith("True ShardsNotAllocated").contains("max_retry: retry_failed");
     }
 
     @Test
     void redClusterWithAllItsNodes() {
-        AllocationExplanation lost = new AllocationExplanation("logs[0]", "no_valid_shard_copy", "no copy is left", Map.of());
-        Scene scene = cluster().answers(a -> a.health(ClusterHealth.Status.RED).shards("logs/0: - -").explains(lost));
+        AllocationExplanation lost =
+                new AllocationExplanation("logs[0]", "no_valid_shard_copy", "no copy is left", Map.of());
+        Scene scene = cluster()
+                .answers(a ->
+                        a.health(ClusterHealth.Status.RED).shards("logs/0: - -").explains(lost));
         assertThat(run(15, scene)).startsWith("True ShardsNotAllocated").contains("red", "no copy is left");
     }
 
@@ -146,7 +152,8 @@ class ProgressWatchTest {
 
     @Test
     void nodeThatStartsAgainAndAgainMakesNoProgress() {
-        Scene starting = cluster().pod("es-data-1", p -> p.reports("present", "none")).answers(a -> a.without("es-data-1"));
+        Scene starting =
+                cluster().pod("es-data-1", p -> p.reports("present", "none")).answers(a -> a.without("es-data-1"));
         for (int i = 0; i < 8; i++) {
             run(1, notJoining());
             run(1, starting);
@@ -156,7 +163,8 @@ class ProgressWatchTest {
 
     @Test
     void pausedIsNotStalled() {
-        assertThat(run(60, drain("logs/0: es-data-2 es-data-1").wantsWith("paused: true"))).startsWith("False");
+        assertThat(run(60, drain("logs/0: es-data-2 es-data-1").wantsWith("paused: true")))
+                .startsWith("False");
     }
 
     @Test
@@ -178,7 +186,8 @@ class ProgressWatchTest {
                 .pod("es-data-1", p -> p.initWaiting("prepare", "PodInitializing", null, 0, null))
                 .world(w -> w.podEvent("es-data-1", warning("FailedMount", "no", 0)));
         assertThat(run(30, unmounted)).startsWith("True VolumeUnavailable");
-        assertThat(run(5, cluster().pod("es-data-1", p -> p.reports("present", "none")))).startsWith("False");
+        assertThat(run(5, cluster().pod("es-data-1", p -> p.reports("present", "none"))))
+                .startsWith("False");
     }
 
     @Test
@@ -187,7 +196,9 @@ class ProgressWatchTest {
         int before = writes;
         restartOperator(drain("logs/0: es-data-2 es-data-1"));
         reconcile(drain("logs/0: es-data-2 es-data-1"));
-        assertThat(run(5, drain("logs/0: es-data-2 es-data-1"))).startsWith("True ShardsNotAllocated").contains("watermark");
+        assertThat(run(5, drain("logs/0: es-data-2 es-data-1")))
+                .startsWith("True ShardsNotAllocated")
+                .contains("watermark");
         assertThat(writes).isEqualTo(before);
     }
 

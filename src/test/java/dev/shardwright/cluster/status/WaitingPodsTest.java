@@ -97,7 +97,8 @@ class WaitingPodsTest {
         "ExternalProvisioning,false,Waiting for a volume to be created by ebs.csi.aws.com"
     })
     void claimWithoutAVolumeSaysHowToStartAgain(String reason, boolean warning, String message) {
-        Scene scene = scene(p -> p.createdAt(ago(601)).unschedulable("pod has unbound immediate PersistentVolumeClaims"))
+        Scene scene = scene(
+                        p -> p.createdAt(ago(601)).unschedulable("pod has unbound immediate PersistentVolumeClaims"))
                 .unlabelled(NODE)
                 .world(w -> w.changeClaim(NODE, c -> c.getStatus().setPhase("Pending"))
                         .claimEvent(NODE, new ObjectEvent(reason, message, warning, NOW, NOW)));
@@ -130,7 +131,8 @@ class WaitingPodsTest {
 
     @Test
     void hostThatDoesNotReportIsNamed() {
-        Scene scene = scene(p -> p.running().condition("ContainersReady", "True").condition("Ready", "False"));
+        Scene scene =
+                scene(p -> p.running().condition("ContainersReady", "True").condition("Ready", "False"));
         assertThat(scene.node(NODE).message()).contains("host-of-" + NODE, "unreachable");
     }
 

@@ -116,7 +116,8 @@ class RepositoryTypesTest {
         RepositoryType type = type(repository);
         Map<String, String> settings = new HashMap<>(type.settings(repository));
         settings.values().removeIf(Objects::isNull);
-        assertThat(type.storageLocation(settings, "one", Map.of()).equals(type.storageLocation(settings, "two", Map.of())))
+        assertThat(type.storageLocation(settings, "one", Map.of())
+                        .equals(type.storageLocation(settings, "two", Map.of())))
                 .isEqualTo(isGlobal);
     }
 

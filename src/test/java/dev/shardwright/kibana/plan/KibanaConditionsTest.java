@@ -41,7 +41,8 @@ class KibanaConditionsTest {
     private String at(int minute, String... statuses) {
         List<Pod> pods = Stream.of(statuses)
                 .map(status -> Serialization.unmarshal(
-                        "metadata: {name: kb-1, creationTimestamp: '" + NOW + "'}\nstatus: {" + status + "}", Pod.class))
+                        "metadata: {name: kb-1, creationTimestamp: '" + NOW + "'}\nstatus: {" + status + "}",
+                        Pod.class))
                 .toList();
         Rollout rollout = Rollout.of(pods, minute(minute));
         KibanaConditions conditions = new KibanaConditions(
@@ -102,19 +103,22 @@ class KibanaConditionsTest {
             at(2, ready("False", 0) + ", " + container(1, state, CRASH));
             assertThat(stalled()).as(state).isEqualTo(first);
         }
-        assertThat(at(3, ready("True", 3) + ", " + container(1, running(2), CRASH))).isEqualTo(CALM);
+        assertThat(at(3, ready("True", 3) + ", " + container(1, running(2), CRASH)))
+                .isEqualTo(CALM);
     }
 
     @ParameterizedTest
     @CsvSource({"1, Error", "137, OOMKilled"})
     void anOldCrashIsNotBlamedWhenThePodBecomesUnreadyLater(int code, String reason) {
         String crash = "{terminated: {exitCode: " + code + ", reason: " + reason + "}}";
-        assertThat(at(60, ready("False", 60) + ", " + container(1, running(2), crash))).isEqualTo(CALM);
+        assertThat(at(60, ready("False", 60) + ", " + container(1, running(2), crash)))
+                .isEqualTo(CALM);
     }
 
     @Test
     void theRestartOfAHostIsNoCrash() {
-        assertThat(at(0, container(1, running(0), "{terminated: {exitCode: 255, reason: Unknown}}"))).isEqualTo(CALM);
+        assertThat(at(0, container(1, running(0), "{terminated: {exitCode: 255, reason: Unknown}}")))
+                .isEqualTo(CALM);
     }
 
     @Test
@@ -133,7 +137,9 @@ class KibanaConditionsTest {
         assertThat(at(14)).isEqualTo(CALM);
         assertThat(at(15)).isEqualTo("True NoProgress");
         assertThat(stalled().getMessage()).contains("the cause");
-        assertThat(kibana.getStatus().conditions()).extracting(Condition::getType).containsExactly("Ready", "Stalled", "Reconciling");
+        assertThat(kibana.getStatus().conditions())
+                .extracting(Condition::getType)
+                .containsExactly("Ready", "Stalled", "Reconciling");
     }
 
     @Test

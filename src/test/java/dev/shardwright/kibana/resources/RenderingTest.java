@@ -60,7 +60,8 @@ class RenderingTest {
     @Test
     void theAutoscalerMayRemoveEveryEmptyDirUnlessTheUserSaysOtherwise() {
         String key = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
-        PodTemplateSpec template = Rendering.of(inputs(), Optional.empty(), REGISTRY).template();
+        PodTemplateSpec template =
+                Rendering.of(inputs(), Optional.empty(), REGISTRY).template();
         assertThat(template.getMetadata().getAnnotations())
                 .containsEntry(
                         key,
@@ -69,7 +70,10 @@ class RenderingTest {
                                 .map(volume -> volume.getName())
                                 .collect(Collectors.joining(",")));
         fields = "podTemplate: {metadata: {annotations: {" + key + ": tmp}}}\n";
-        assertThat(Rendering.of(inputs(), Optional.empty(), REGISTRY).template().getMetadata().getAnnotations())
+        assertThat(Rendering.of(inputs(), Optional.empty(), REGISTRY)
+                        .template()
+                        .getMetadata()
+                        .getAnnotations())
                 .containsEntry(key, "tmp");
     }
 

@@ -61,7 +61,9 @@ public final class Allocation {
 
     /** The awareness attributes in the file of the elected master. */
     public List<String> awarenessInFile() {
-        return cluster.master().filter(master -> master.attributes().containsKey(EsNode.ZONE)).isPresent()
+        return cluster.master()
+                        .filter(master -> master.attributes().containsKey(EsNode.ZONE))
+                        .isPresent()
                 ? List.of(EsNode.ZONE)
                 : List.of();
     }
@@ -126,7 +128,8 @@ public final class Allocation {
     }
 
     private boolean hasSpace(Shard shard, EsNode node, Routing routing) {
-        return shard.index().isPartiallyMounted() || used(node, routing) + shard.index().shardBytes() <= watermark(node, "low");
+        return shard.index().isPartiallyMounted()
+                || used(node, routing) + shard.index().shardBytes() <= watermark(node, "low");
     }
 
     private long watermark(EsNode node, String name) {

@@ -66,12 +66,7 @@ final class Answers {
                 cluster.master().map(EsNode::name),
                 cluster.members().stream()
                         .sorted(Comparator.comparing(EsNode::name))
-                        .map(n -> new Member(
-                                n.id(),
-                                n.process(),
-                                n.name(),
-                                n.roles(),
-                                attributes(n)))
+                        .map(n -> new Member(n.id(), n.process(), n.name(), n.roles(), attributes(n)))
                         .toList(),
                 List.copyOf(cluster.votes().config()),
                 cluster.votes().exclusions());
@@ -138,7 +133,8 @@ final class Answers {
         return cluster.routing().shards().stream()
                 .filter(s -> s.index().name().equals(asked.index()) && s.number() == asked.shard())
                 .flatMap(s -> s.copies().stream()
-                        .filter(c -> c.isPrimary() == asked.primary() && c.node().map(EsNode::name).equals(asked.node()))
+                        .filter(c -> c.isPrimary() == asked.primary()
+                                && c.node().map(EsNode::name).equals(asked.node()))
                         .map(c -> explain(s, c)))
                 .findFirst();
     }
@@ -146,14 +142,16 @@ final class Answers {
     private AllocationExplanation explain(Shard shard, Copy copy) {
         String name = shard.index().name() + "[" + shard.number() + "]";
         if (copy.isPrimary() && !copy.isAssigned() && !shard.inSync().isEmpty()) {
-            return new AllocationExplanation(name, "no_valid_shard_copy", "no node has a copy that is in sync", Map.of());
+            return new AllocationExplanation(
+                    name, "no_valid_shard_copy", "no node has a copy that is in sync", Map.of());
         }
         List<Map<String, String>> byNode = cluster.liveMembers().stream()
                 .filter(n -> n.holdsShards() && !copy.isOn(n))
                 .map(n -> cluster.routing().allocation().refusals(shard, copy, n, cluster.routing()))
                 .toList();
         if (byNode.contains(Map.of())) {
-            return new AllocationExplanation(name, copy.delayedUntil() > clock.now() ? "allocation_delayed" : "throttled", "", Map.of());
+            return new AllocationExplanation(
+                    name, copy.delayedUntil() > clock.now() ? "allocation_delayed" : "throttled", "", Map.of());
         }
         Map<String, String> refusals = new TreeMap<>();
         byNode.forEach(refusals::putAll);

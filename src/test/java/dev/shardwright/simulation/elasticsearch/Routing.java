@@ -257,7 +257,8 @@ public final class Routing {
         return shards.stream()
                 .filter(s -> s.primary().filter(c -> c.state() == State.STARTED).isEmpty()
                         || s.copies().stream()
-                                .anyMatch(c -> c.state() != State.STARTED && (c.isAssigned() || best(s, c).isPresent())))
+                                .anyMatch(c -> c.state() != State.STARTED
+                                        && (c.isAssigned() || best(s, c).isPresent())))
                 .findFirst();
     }
 
@@ -266,7 +267,9 @@ public final class Routing {
         return shards.stream()
                 .filter(s -> !lacksTier(s))
                 .filter(s -> s.primary().filter(Copy::isActive).isEmpty()
-                        || s.copies().stream().anyMatch(c -> !c.isActive() && (c.isAssigned() || best(s, c).isPresent())))
+                        || s.copies().stream()
+                                .anyMatch(c -> !c.isActive()
+                                        && (c.isAssigned() || best(s, c).isPresent())))
                 .findFirst();
     }
 
@@ -274,9 +277,10 @@ public final class Routing {
     public Optional<Shard> withoutPlaceUnless(List<String> awareness) {
         return shards.stream()
                 .filter(s -> s.primary().filter(Copy::isActive).isPresent())
-                .filter(s -> s.copies().stream().anyMatch(c -> !c.isAssigned()
-                        && dataNodes().stream().noneMatch(n -> allocation.allows(s, c, n, this))
-                        && dataNodes().stream().anyMatch(n -> allocation.allows(s, c, n, this, awareness))))
+                .filter(s -> s.copies().stream()
+                        .anyMatch(c -> !c.isAssigned()
+                                && dataNodes().stream().noneMatch(n -> allocation.allows(s, c, n, this))
+                                && dataNodes().stream().anyMatch(n -> allocation.allows(s, c, n, this, awareness))))
                 .findFirst();
     }
 

@@ -167,7 +167,9 @@ public final class SimApi implements ElasticsearchApi {
     @Override
     public Reply<AllocationExplanation> explain(ShardCopy copy) {
         Optional<AllocationExplanation> explanation = answers.explain(copy);
-        return explanation.isPresent() ? ask(explanation::get) : new Reply.Failure<>(FailureKind.UNEXPECTED, "no such copy");
+        return explanation.isPresent()
+                ? ask(explanation::get)
+                : new Reply.Failure<>(FailureKind.UNEXPECTED, "no such copy");
     }
 
     @Override

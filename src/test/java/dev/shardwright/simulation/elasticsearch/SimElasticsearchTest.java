@@ -185,7 +185,8 @@ class SimElasticsearchTest {
                 volume,
                 true,
                 master ? MASTERS : List.of(),
-                Optional.empty(), Map.of()));
+                Optional.empty(),
+                Map.of()));
     }
 
     private void stop(String... names) {

@@ -40,7 +40,8 @@ public final class Volumes {
 
     /** Takes the volume away from its claim without deleting it; empty if no process ever used it. */
     public Optional<Volume> backUp(PersistentVolumeClaim claim) {
-        Optional<Volume> volume = Optional.ofNullable(byClaim.remove(claim.getMetadata().getUid()));
+        Optional<Volume> volume =
+                Optional.ofNullable(byClaim.remove(claim.getMetadata().getUid()));
         volume.ifPresent(inBackup::add);
         return volume;
     }

@@ -39,10 +39,14 @@ final class AwarenessShutsNobodyOut implements Guarantee {
             return Optional.empty();
         }
         return world.elasticsearch().liveMembers().stream()
-                .filter(node -> node.holdsShards() && !node.attributes().keySet().containsAll(attributes))
+                .filter(node ->
+                        node.holdsShards() && !node.attributes().keySet().containsAll(attributes))
                 .findFirst()
                 .map(node -> node + " gets no shard, because it lacks one of " + attributes)
-                .or(() -> world.elasticsearch().routing().withoutPlaceUnless(world.elasticsearch().routing().allocation().awarenessInFile())
+                .or(() -> world.elasticsearch()
+                        .routing()
+                        .withoutPlaceUnless(
+                                world.elasticsearch().routing().allocation().awarenessInFile())
                         .map(shard -> "a replica of " + shard + " has no place because of " + attributes));
     }
 }

@@ -21,7 +21,9 @@ final class DoneMeansGrown implements Guarantee {
         statusWrites = world.operator().statusWrites();
         ElasticCluster cluster = world.resource().live();
         boolean done = cluster.getStatus() != null
-                && cluster.getMetadata().getGeneration().equals(cluster.getStatus().observedGeneration())
+                && cluster.getMetadata()
+                        .getGeneration()
+                        .equals(cluster.getStatus().observedGeneration())
                 && world.resource().condition("Reconciling", "False").isPresent()
                 && world.resource().condition("Stalled", "False").isPresent();
         if (done && !cluster.getSpec().paused() && !cluster.getSpec().hibernate()) {
@@ -35,9 +37,16 @@ final class DoneMeansGrown implements Guarantee {
             world.store()
                     .get(PersistentVolumeClaim.class, claim)
                     .flatMap(StorageClass::capacity)
-                    .filter(has -> StorageClass.bytes(has) < StorageClass.bytes(new Quantity(pool.storage().size())))
+                    .filter(has -> StorageClass.bytes(has)
+                            < StorageClass.bytes(new Quantity(pool.storage().size())))
                     .ifPresent(has -> {
-                        throw broken("the status says done, and ", claim, " has ", has, " of ", pool.storage().size());
+                        throw broken(
+                                "the status says done, and ",
+                                claim,
+                                " has ",
+                                has,
+                                " of ",
+                                pool.storage().size());
                     });
         }
     }

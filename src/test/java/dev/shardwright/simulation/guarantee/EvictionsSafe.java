@@ -26,8 +26,11 @@ final class EvictionsSafe implements Guarantee {
 
     private void copies(World world, EsNode node, List<EsNode> left) {
         for (Shard shard : world.elasticsearch().routing().shards()) {
-            List<EsNode> holders = shard.active().flatMap(copy -> copy.node().stream()).toList();
-            if (shard.copies().size() > 1 && holders.contains(node) && holders.stream().noneMatch(left::contains)) {
+            List<EsNode> holders =
+                    shard.active().flatMap(copy -> copy.node().stream()).toList();
+            if (shard.copies().size() > 1
+                    && holders.contains(node)
+                    && holders.stream().noneMatch(left::contains)) {
                 throw broken(node, " is evicted with the last started copy of ", shard);
             }
         }

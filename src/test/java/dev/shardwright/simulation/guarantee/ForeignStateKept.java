@@ -49,7 +49,8 @@ public final class ForeignStateKept implements Guarantee {
         Map<String, String> settings =
                 world.elasticsearch().routing().allocation().settings();
         filtered |= settings.containsKey(FILTER);
-        Map<String, String> administered = world.elasticsearch().routing().allocation().administered();
+        Map<String, String> administered =
+                world.elasticsearch().routing().allocation().administered();
         if (!settings.entrySet().containsAll(administered.entrySet())) {
             throw broken("the administrator has set ", administered, ", and the settings are ", settings);
         }

@@ -8,7 +8,8 @@ final class NoFalseAlarm implements Guarantee {
     public void always(World world) {
         if (world.circumstances().endsByItself()) {
             world.resource().condition("Stalled", "True").ifPresent(stalled -> {
-                throw broken("the wait ends by itself, but Stalled says ", stalled.getReason(), ": ", stalled.getMessage());
+                throw broken(
+                        "the wait ends by itself, but Stalled says ", stalled.getReason(), ": ", stalled.getMessage());
             });
         }
     }

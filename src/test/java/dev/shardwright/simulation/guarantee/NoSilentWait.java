@@ -38,7 +38,9 @@ final class NoSilentWait implements Guarantee {
             state = current;
             since = now;
         }
-        if (now - since > LONGEST && world.operator().uptime() > WATCHING && !world.resource().live().getSpec().paused()) {
+        if (now - since > LONGEST
+                && world.operator().uptime() > WATCHING
+                && !world.resource().live().getSpec().paused()) {
             Convergence.fromSpec(world).stream().findFirst().ifPresent(difference -> check(world, difference));
         }
     }
@@ -59,9 +61,13 @@ final class NoSilentWait implements Guarantee {
         state.add(Map.copyOf(world.elasticsearch().routing().allocation().administered()));
         state.add(world.hosts().down());
         state.addAll(world.elasticsearch().liveMembers());
-        world.store().list(Pod.class).forEach(pod -> state.add(pod.getMetadata().getUid() + pod.getSpec().getNodeName()));
+        world.store()
+                .list(Pod.class)
+                .forEach(pod ->
+                        state.add(pod.getMetadata().getUid() + pod.getSpec().getNodeName()));
         world.store().list(PersistentVolumeClaim.class).forEach(claim -> state.add(StorageClass.capacity(claim)));
-        world.elasticsearch().routing().shards().forEach(shard -> shard.active().forEach(copy -> state.add(copy.node())));
+        world.elasticsearch().routing().shards().forEach(shard -> shard.active()
+                .forEach(copy -> state.add(copy.node())));
         return state;
     }
 }

@@ -15,8 +15,11 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 final class NoWritesWhilePaused implements Guarantee {
     @Override
     public void writes(World world, HasMetadata object) {
-        boolean keptCurrent = world.store().get(object.getClass(), object.getMetadata().getName()).isPresent()
-                && (object instanceof PodDisruptionBudget || object.getMetadata().getName().equals(Names.zones(SimResource.NAME)));
+        boolean keptCurrent = world.store()
+                        .get(object.getClass(), object.getMetadata().getName())
+                        .isPresent()
+                && (object instanceof PodDisruptionBudget
+                        || object.getMetadata().getName().equals(Names.zones(SimResource.NAME)));
         if (!keptCurrent && world.resource().live().getSpec().paused() && world.isSpecSeen()) {
             throw broken(
                     object.getKind(), " ", object.getMetadata().getName(), " is written while the cluster is paused");

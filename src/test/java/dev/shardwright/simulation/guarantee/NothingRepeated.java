@@ -12,8 +12,12 @@ final class NothingRepeated implements Guarantee {
     public void writes(World world, HasMetadata object) {
         boolean offers = object instanceof ConfigMap
                 && object.getMetadata().getName().equals(Names.bootstrap(SimResource.NAME))
-                && world.store().get(ConfigMap.class, object.getMetadata().getName()).isEmpty();
-        if (offers && world.resource().isPutBack() && !world.elasticsearch().identities().isEmpty()) {
+                && world.store()
+                        .get(ConfigMap.class, object.getMetadata().getName())
+                        .isEmpty();
+        if (offers
+                && world.resource().isPutBack()
+                && !world.elasticsearch().identities().isEmpty()) {
             throw broken("a resource that was put back offers to form a cluster again");
         }
     }

@@ -25,7 +25,9 @@ final class OnlyLostVolumesDeleted implements Guarantee {
     OnlyLostVolumesDeleted(World world) {
         hosts = world.hosts().zones().keySet();
         world.hosts().watch(() -> {
-            hosts.stream().filter(host -> !world.hosts().exists(host)).forEach(host -> goneSince.put(host, world.clock().now()));
+            hosts.stream()
+                    .filter(host -> !world.hosts().exists(host))
+                    .forEach(host -> goneSince.put(host, world.clock().now()));
             hosts = world.hosts().zones().keySet();
             goneSince.keySet().removeAll(hosts);
         });
@@ -39,20 +41,32 @@ final class OnlyLostVolumesDeleted implements Guarantee {
     @Override
     public void deletes(World world, PersistentVolumeClaim claim) {
         String node = Names.nodeOf(claim.getMetadata().getName());
-        Duration delay = world.resource().live().getSpec().pool(Labels.pool(claim))
+        Duration delay = world.resource()
+                .live()
+                .getSpec()
+                .pool(Labels.pool(claim))
                 .map(pool -> pool.storage().replaceLostVolumeAfter())
                 .flatMap(Durations::parse)
                 .orElseThrow(() -> broken("the claim of ", node, " is deleted, and its pool does not allow it"));
-        if (world.storage().onlyHost(claim).map(goneSince::get).filter(since -> world.clock().now() - since >= delay.toMillis()).isEmpty()) {
+        if (world.storage()
+                .onlyHost(claim)
+                .map(goneSince::get)
+                .filter(since -> world.clock().now() - since >= delay.toMillis())
+                .isEmpty()) {
             throw broken("the claim of ", node, " is deleted, and its host has not been gone for ", delay);
         }
         for (Shard shard : world.elasticsearch().routing().shards()) {
-            boolean elsewhere = shard.active().flatMap(copy -> copy.node().stream()).anyMatch(world.elasticsearch()::isAlive);
+            boolean elsewhere =
+                    shard.active().flatMap(copy -> copy.node().stream()).anyMatch(world.elasticsearch()::isAlive);
             if (!elsewhere && shard.isInSyncOn(world.volumes().of(node))) {
                 throw broken("the claim of ", node, " is deleted, and no node has started ", shard);
             }
         }
-        if (!world.elasticsearch().votes().isMajority(world.elasticsearch().liveMembers().stream().map(EsNode::id).toList())) {
+        if (!world.elasticsearch()
+                .votes()
+                .isMajority(world.elasticsearch().liveMembers().stream()
+                        .map(EsNode::id)
+                        .toList())) {
             throw broken("the claim of ", node, " is deleted while the master nodes have no majority");
         }
         replaced.add(node);

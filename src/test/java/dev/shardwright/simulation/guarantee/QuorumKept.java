@@ -25,8 +25,7 @@ final class QuorumKept implements Guarantee {
         if (takeDown.is(TakeDown.Kind.HIBERNATE) || !avoidable || !world.isCalm()) {
             return;
         }
-        Set<String> up =
-                world.stayingMembers().stream().map(EsNode::id).collect(Collectors.toSet());
+        Set<String> up = world.stayingMembers().stream().map(EsNode::id).collect(Collectors.toSet());
         Set<String> left = new HashSet<>(up);
         takeDown.nodes().forEach(n -> world.member(n).map(EsNode::id).ifPresent(left::remove));
         if (votes.isMajority(up) && !votes.isMajority(left)) {

@@ -55,7 +55,9 @@ public final class Deletions {
 
     /** Only a pod that is scheduled protects its claim. */
     private void releaseClaim(String pod) {
-        if (store.get(Pod.class, pod).filter(p -> p.getSpec().getNodeName() != null).isEmpty()) {
+        if (store.get(Pod.class, pod)
+                .filter(p -> p.getSpec().getNodeName() != null)
+                .isEmpty()) {
             store.get(PersistentVolumeClaim.class, "data-" + pod)
                     .filter(c -> c.getMetadata().getDeletionTimestamp() != null)
                     .ifPresent(store::remove);
@@ -90,9 +92,12 @@ public final class Deletions {
 
     private void mark(HasMetadata object) {
         // The timestamp of a pod is the end of its grace period.
-        long grace = object instanceof Pod pod && pod.getSpec().getNodeName() != null ? pod.getSpec().getTerminationGracePeriodSeconds() : 0;
+        long grace = object instanceof Pod pod && pod.getSpec().getNodeName() != null
+                ? pod.getSpec().getTerminationGracePeriodSeconds()
+                : 0;
         store.update(object, o -> {
-            o.getMetadata().setDeletionTimestamp(clock.instant().plusSeconds(grace).toString());
+            o.getMetadata()
+                    .setDeletionTimestamp(clock.instant().plusSeconds(grace).toString());
             o.getMetadata().setDeletionGracePeriodSeconds(grace);
         });
     }

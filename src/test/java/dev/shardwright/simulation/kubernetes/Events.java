@@ -28,7 +28,8 @@ public final class Events {
 
     void warn(HasMetadata object, String reason, String message) {
         String uid = object.getMetadata().getUid();
-        Optional<ObjectEvent> same = Optional.ofNullable(last.get(uid)).filter(e -> e.reason().equals(reason));
+        Optional<ObjectEvent> same =
+                Optional.ofNullable(last.get(uid)).filter(e -> e.reason().equals(reason));
         Instant first = same.map(ObjectEvent::first).orElse(clock.instant());
         last.put(uid, new ObjectEvent(reason, message, true, first, clock.instant()));
         if (same.isEmpty()) {

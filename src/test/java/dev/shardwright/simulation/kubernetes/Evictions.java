@@ -26,21 +26,30 @@ public final class Evictions {
     }
 
     private static boolean ignoresBudgets(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() != null || !"Running".equals(pod.getStatus().getPhase());
+        return pod.getMetadata().getDeletionTimestamp() != null
+                || !"Running".equals(pod.getStatus().getPhase());
     }
 
     private boolean isAllowed(Pod pod) {
-        List<PodDisruptionBudget> budgets = store.list(PodDisruptionBudget.class).stream().filter(b -> selects(b, pod)).toList();
+        List<PodDisruptionBudget> budgets = store.list(PodDisruptionBudget.class).stream()
+                .filter(b -> selects(b, pod))
+                .toList();
         if (budgets.size() != 1) {
             return budgets.isEmpty();
         }
         PodDisruptionBudget budget = budgets.getFirst();
-        List<Pod> pods = store.list(Pod.class).stream().filter(p -> selects(budget, p)).toList();
-        long healthy = pods.stream().filter(p -> p.getMetadata().getDeletionTimestamp() == null && PodStatuses.isReady(p)).count();
+        List<Pod> pods =
+                store.list(Pod.class).stream().filter(p -> selects(budget, p)).toList();
+        long healthy = pods.stream()
+                .filter(p -> p.getMetadata().getDeletionTimestamp() == null && PodStatuses.isReady(p))
+                .count();
         IntOrString most = budget.getSpec().getMaxUnavailable();
         int expected = most == null ? pods.size() : scale(pods);
-        int desired = most == null ? budget.getSpec().getMinAvailable().getIntVal() : Math.max(0, expected - most.getIntVal());
-        boolean spare = "AlwaysAllow".equals(budget.getSpec().getUnhealthyPodEvictionPolicy()) || (healthy >= desired && desired > 0);
+        int desired = most == null
+                ? budget.getSpec().getMinAvailable().getIntVal()
+                : Math.max(0, expected - most.getIntVal());
+        boolean spare = "AlwaysAllow".equals(budget.getSpec().getUnhealthyPodEvictionPolicy())
+                || (healthy >= desired && desired > 0);
         return (!PodStatuses.isReady(pod) && spare) || (expected > 0 && healthy > desired);
     }
 

@@ -94,7 +94,12 @@ public final class Hosts {
         if (selector != null && !selector.isEmpty()) {
             return Optional.empty();
         }
-        List<String> up = spread(pod, others, zones.keySet().stream().filter(h -> isUp(h) && !closed.contains(h) && fits.test(h)).toList());
+        List<String> up = spread(
+                pod,
+                others,
+                zones.keySet().stream()
+                        .filter(h -> isUp(h) && !closed.contains(h) && fits.test(h))
+                        .toList());
         long fewest = up.stream().mapToLong(h -> pods(h, others)).min().orElse(0);
         List<String> best = up.stream().filter(h -> pods(h, others) == fewest).toList();
         return best.isEmpty() ? Optional.empty() : Optional.of(random.pick(best));
@@ -109,8 +114,13 @@ public final class Hosts {
                 .filter(other -> Labels.pool(other).equals(Labels.pool(pod)))
                 .map(other -> zones.get(other.getSpec().getNodeName()))
                 .toList();
-        int fewest = hosts.stream().mapToInt(h -> Collections.frequency(taken, zones.get(h))).min().orElse(0);
-        return hosts.stream().filter(h -> Collections.frequency(taken, zones.get(h)) == fewest).toList();
+        int fewest = hosts.stream()
+                .mapToInt(h -> Collections.frequency(taken, zones.get(h)))
+                .min()
+                .orElse(0);
+        return hosts.stream()
+                .filter(h -> Collections.frequency(taken, zones.get(h)) == fewest)
+                .toList();
     }
 
     private static long pods(String host, List<Pod> pods) {

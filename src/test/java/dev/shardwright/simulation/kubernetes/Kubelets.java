@@ -137,12 +137,18 @@ public final class Kubelets {
     }
 
     private void schedule(Pod pod) {
-        Optional<PersistentVolumeClaim> claim = store.get(PersistentVolumeClaim.class, Names.claim(pod.getMetadata().getName()))
+        Optional<PersistentVolumeClaim> claim = store.get(
+                        PersistentVolumeClaim.class,
+                        Names.claim(pod.getMetadata().getName()))
                 .filter(c -> StorageClass.capacity(c).isPresent());
         Optional<String> host =
                 claim.flatMap(c -> hosts.place(pod, store.list(Pod.class), random, h -> storage.reaches(c, h, hosts)));
         if (host.isEmpty()) {
-            waitIn(pod, PodStatuses.unschedulable(claim.isEmpty() ? "pod has unbound immediate PersistentVolumeClaims" : NO_HOST), this::schedule);
+            waitIn(
+                    pod,
+                    PodStatuses.unschedulable(
+                            claim.isEmpty() ? "pod has unbound immediate PersistentVolumeClaims" : NO_HOST),
+                    this::schedule);
             return;
         }
         storage.usedOn(claim.orElseThrow(), host.get(), hosts);
@@ -164,7 +170,10 @@ public final class Kubelets {
         if (claim.isEmpty() || !pod.getSpec().getVolumes().stream().allMatch(this::canMount)) {
             soon(1_000, 2_000, pod, this::start);
         } else if (storage.failureOnHost().isPresent()) {
-            events.warn(pod, storage.failureOnHost().get().reason(), "failed for volume data: " + StorageClass.DRIVER_ERROR);
+            events.warn(
+                    pod,
+                    storage.failureOnHost().get().reason(),
+                    "failed for volume data: " + StorageClass.DRIVER_ERROR);
             waitIn(pod, PodStatuses.waiting("PodInitializing"), this::start);
         } else if (cannotBePulled(image)) {
             report(pod, PodStatuses.waiting("ImagePullBackOff"));
@@ -188,8 +197,10 @@ public final class Kubelets {
         Map<String, String> attributes = new HashMap<>();
         String host = pod.getSpec().getNodeName();
         if (config.zoned()) {
-            Duration waited = Duration.between(Instant.parse(pod.getMetadata().getCreationTimestamp()), clock.instant());
-            Optional<ConfigMap> zones = store.get(ConfigMap.class, Names.zones(pod.getMetadata().getLabels().get(Labels.CLUSTER)));
+            Duration waited =
+                    Duration.between(Instant.parse(pod.getMetadata().getCreationTimestamp()), clock.instant());
+            Optional<ConfigMap> zones = store.get(
+                    ConfigMap.class, Names.zones(pod.getMetadata().getLabels().get(Labels.CLUSTER)));
             Optional<String> zone = Prepare.zone(host, zones, volume, waited);
             if (zone.isEmpty()) {
                 PodStatus status = waited.compareTo(Prepare.WAITS_FOR_ZONE) > 0
@@ -200,7 +211,8 @@ public final class Kubelets {
             }
             attributes.put(EsNode.ZONE, zone.get());
         }
-        if (config.namesHost() && !earlierRevisions.contains(pod.getMetadata().getAnnotations().get(Labels.REVISION))) {
+        if (config.namesHost()
+                && !earlierRevisions.contains(pod.getMetadata().getAnnotations().get(Labels.REVISION))) {
             attributes.put(EsNode.HOST, host);
         }
         String version = image.substring(image.lastIndexOf(':') + 1);

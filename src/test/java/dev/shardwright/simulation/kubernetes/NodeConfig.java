@@ -29,8 +29,12 @@ record NodeConfig(List<String> roles, boolean drainable, boolean valid, boolean 
         try {
             List<String> roles =
                     List.of(JSON.readValue(yml.substring(begin, yml.indexOf('\n', begin)), String[].class));
-            return new NodeConfig(roles, yml.contains("node.attr.shardwright_node"), !yml.contains(INVALID_SETTING),
-                    yml.contains("node.attr.k8s_node_name"), yml.contains("allocation.awareness.attributes\": \"zone\""));
+            return new NodeConfig(
+                    roles,
+                    yml.contains("node.attr.shardwright_node"),
+                    !yml.contains(INVALID_SETTING),
+                    yml.contains("node.attr.k8s_node_name"),
+                    yml.contains("allocation.awareness.attributes\": \"zone\""));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("elasticsearch.yml: " + yml, e);
         }

@@ -50,7 +50,9 @@ public final class PodStatuses {
     /** The status of a pod whose prepare script fails again and again. */
     static PodStatus unprepared(String terminationMessage) {
         return new PodStatusBuilder(waiting("PodInitializing"))
-                .addToInitContainerStatuses(new ContainerStatusBuilder(crashing("", "", terminationMessage).getContainerStatuses().getFirst())
+                .addToInitContainerStatuses(new ContainerStatusBuilder(crashing("", "", terminationMessage)
+                                .getContainerStatuses()
+                                .getFirst())
                         .withName(Names.PREPARE_CONTAINER)
                         .build())
                 .build();

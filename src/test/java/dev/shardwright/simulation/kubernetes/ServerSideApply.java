@@ -89,14 +89,17 @@ final class ServerSideApply {
     private void checkResize(PersistentVolumeClaim claim, Quantity wanted) {
         long capacity = StorageClass.capacity(claim)
                 .map(StorageClass::bytes)
-                .orElseThrow(() -> ApiFault.invalid(claim, "spec is immutable after creation except resources.requests for bound claims"));
+                .orElseThrow(() -> ApiFault.invalid(
+                        claim, "spec is immutable after creation except resources.requests for bound claims"));
         boolean grows = StorageClass.bytes(wanted) > StorageClass.bytes(size(claim));
         if (!grows && StorageClass.bytes(wanted) <= capacity) {
             throw ApiFault.invalid(claim, "field can not be less than status.capacity");
         }
         if (grows && storage.growth() == StorageClass.Growth.NOT_EXPANDABLE) {
-            throw ApiFault.of(HttpURLConnection.HTTP_FORBIDDEN, ApiFault.name(claim) + " is forbidden: only dynamically provisioned pvc can be"
-                    + " resized and the storageclass that provisions the pvc must support resize");
+            throw ApiFault.of(
+                    HttpURLConnection.HTTP_FORBIDDEN,
+                    ApiFault.name(claim) + " is forbidden: only dynamically provisioned pvc can be"
+                            + " resized and the storageclass that provisions the pvc must support resize");
         }
     }
 

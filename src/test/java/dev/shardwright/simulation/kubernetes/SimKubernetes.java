@@ -18,7 +18,12 @@ public final class SimKubernetes implements KubernetesApi {
 
     /** The listener receives each write before it takes effect. */
     public SimKubernetes(
-            ObjectStore store, StorageClass storage, Deletions deletions, Interruptions interruptions, OperatorWrites listener, Trace trace) {
+            ObjectStore store,
+            StorageClass storage,
+            Deletions deletions,
+            Interruptions interruptions,
+            OperatorWrites listener,
+            Trace trace) {
         this.store = store;
         this.deletions = deletions;
         this.serverSide = new ServerSideApply(store, storage);

@@ -31,7 +31,8 @@ public final class StatefulSetController {
     private final Set<String> due = new HashSet<>();
 
     /** Starts to watch the store. */
-    public StatefulSetController(VirtualClock clock, SeededRandom random, ObjectStore store, Deletions deletions, StorageClass storage) {
+    public StatefulSetController(
+            VirtualClock clock, SeededRandom random, ObjectStore store, Deletions deletions, StorageClass storage) {
         this.storage = storage;
         this.clock = clock;
         this.random = random;
@@ -124,7 +125,8 @@ public final class StatefulSetController {
         if (store.get(PersistentVolumeClaim.class, "data-" + pod).isPresent()) {
             return;
         }
-        PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder(set.getSpec().getVolumeClaimTemplates().getFirst())
+        PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder(
+                        set.getSpec().getVolumeClaimTemplates().getFirst())
                 .withKind("PersistentVolumeClaim")
                 .editMetadata()
                 .withNamespace(set.getMetadata().getNamespace())

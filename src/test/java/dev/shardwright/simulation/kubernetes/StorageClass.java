@@ -120,7 +120,8 @@ public final class StorageClass {
     }
 
     void usedOn(PersistentVolumeClaim claim, String host, Hosts hosts) {
-        places.putIfAbsent(claim.getMetadata().getUid(), new Place(host, hosts.zones().get(host)));
+        places.putIfAbsent(
+                claim.getMetadata().getUid(), new Place(host, hosts.zones().get(host)));
     }
 
     /** The only host that can use the volume of a claim. */

@@ -24,7 +24,8 @@ public final class StorageDriver {
     private final Set<String> retried = new HashSet<>(); // UIDs of claims
 
     /** Starts to watch the store. */
-    public StorageDriver(VirtualClock clock, SeededRandom random, ObjectStore store, StorageClass storage, Events events) {
+    public StorageDriver(
+            VirtualClock clock, SeededRandom random, ObjectStore store, StorageClass storage, Events events) {
         this.clock = clock;
         this.store = store;
         this.storage = storage;
@@ -43,7 +44,7 @@ public final class StorageDriver {
     private static boolean isSmall(PersistentVolumeClaim claim) {
         return ServerSideApply.size(claim) != null
                 && StorageClass.bytes(ServerSideApply.size(claim))
-                > StorageClass.capacity(claim).map(StorageClass::bytes).orElse(0L);
+                        > StorageClass.capacity(claim).map(StorageClass::bytes).orElse(0L);
     }
 
     private void sync(PersistentVolumeClaim known, long since) {
@@ -61,13 +62,17 @@ public final class StorageDriver {
         if (storage.provisions()) {
             store.update(claim, storage::bind);
         } else {
-            events.warn(claim, StorageClass.Failure.PROVISIONING.reason(), "failed to provision volume: " + StorageClass.DRIVER_ERROR);
+            events.warn(
+                    claim,
+                    StorageClass.Failure.PROVISIONING.reason(),
+                    "failed to provision volume: " + StorageClass.DRIVER_ERROR);
         }
         return storage.provisions();
     }
 
     private boolean resize(PersistentVolumeClaim claim, long since) {
-        boolean inUse = store.get(Pod.class, Names.nodeOf(claim.getMetadata().getName())).isPresent();
+        boolean inUse = store.get(Pod.class, Names.nodeOf(claim.getMetadata().getName()))
+                .isPresent();
         StorageClass.Growth growth = storage.growth();
         if (growth == StorageClass.Growth.SLOW && clock.now() - since < SLOW) {
             mark(claim, "ControllerResizeInProgress", List.of("Resizing"));
@@ -75,7 +80,10 @@ public final class StorageDriver {
         }
         boolean infeasible = growth == StorageClass.Growth.INFEASIBLE;
         if (infeasible || growth == StorageClass.Growth.FAILING || (growth == StorageClass.Growth.OFFLINE && inUse)) {
-            mark(claim, infeasible ? "ControllerResizeInfeasible" : "ControllerResizeInProgress", List.of("Resizing", "ControllerResizeError"));
+            mark(
+                    claim,
+                    infeasible ? "ControllerResizeInfeasible" : "ControllerResizeInProgress",
+                    List.of("Resizing", "ControllerResizeError"));
             events.warn(claim, "VolumeResizeFailed", "resize volume failed: " + StorageClass.DRIVER_ERROR);
             return false;
         }
@@ -84,7 +92,10 @@ public final class StorageDriver {
     }
 
     private void mark(PersistentVolumeClaim claim, String state, List<String> types) {
-        if (claim.getStatus().getConditions().stream().map(PersistentVolumeClaimCondition::getType).toList().equals(types)) {
+        if (claim.getStatus().getConditions().stream()
+                .map(PersistentVolumeClaimCondition::getType)
+                .toList()
+                .equals(types)) {
             return;
         }
         List<PersistentVolumeClaimCondition> conditions = types.stream()
@@ -92,13 +103,18 @@ public final class StorageDriver {
                         .withType(type)
                         .withStatus("True")
                         .withLastTransitionTime(clock.instant().toString())
-                        .withMessage(type.equals("Resizing") ? null : "failed to expand pvc with " + StorageClass.DRIVER_ERROR)
+                        .withMessage(
+                                type.equals("Resizing")
+                                        ? null
+                                        : "failed to expand pvc with " + StorageClass.DRIVER_ERROR)
                         .build())
                 .toList();
-        store.update(claim, c -> c.setStatus(new PersistentVolumeClaimStatusBuilder(c.getStatus())
-                .withConditions(conditions)
-                .addToAllocatedResources("storage", ServerSideApply.size(c))
-                .addToAllocatedResourceStatuses("storage", state)
-                .build()));
+        store.update(
+                claim,
+                c -> c.setStatus(new PersistentVolumeClaimStatusBuilder(c.getStatus())
+                        .withConditions(conditions)
+                        .addToAllocatedResources("storage", ServerSideApply.size(c))
+                        .addToAllocatedResourceStatuses("storage", state)
+                        .build()));
     }
 }

@@ -51,19 +51,26 @@ final class SimExternalState implements ExternalState {
 
     @Override
     public Map<String, String> zones(ElasticCluster cluster) {
-        return cluster.getSpec().placement().zoneKey() == null ? Map.of() : infrastructure.hosts().zones();
+        return cluster.getSpec().placement().zoneKey() == null
+                ? Map.of()
+                : infrastructure.hosts().zones();
     }
 
     /** Like the real watch, it knows since when a host is gone only from its own successive readings. */
     @Override
     public Map<String, VolumeHost> volumeHosts(ElasticCluster cluster, List<PersistentVolumeClaim> claims) {
-        lastHosts = claims.stream().collect(Collectors.toMap(claim -> claim.getMetadata().getUid(), this::read));
+        lastHosts = claims.stream()
+                .collect(Collectors.toMap(claim -> claim.getMetadata().getUid(), this::read));
         return lastHosts;
     }
 
     private VolumeHost read(PersistentVolumeClaim claim) {
-        Instant since = lastHosts.get(claim.getMetadata().getUid()) instanceof VolumeHost.Gone gone ? gone.since() : clock.instant();
-        return infrastructure.storage().onlyHost(claim)
+        Instant since = lastHosts.get(claim.getMetadata().getUid()) instanceof VolumeHost.Gone gone
+                ? gone.since()
+                : clock.instant();
+        return infrastructure
+                .storage()
+                .onlyHost(claim)
                 .filter(host -> !infrastructure.hosts().exists(host))
                 .<VolumeHost>map(host -> new VolumeHost.Gone(host, since, clock.instant()))
                 .orElseGet(VolumeHost.Present::new);

@@ -110,7 +110,8 @@ public final class SimOperator {
                     new ClaimCheck(kubernetes, informers),
                     monitor,
                     ElasticClusterSpec.REGISTRY);
-            observer = new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations);
+            observer =
+                    new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations);
             reconcile = factory.make(this::keep, executor);
             informers.lag(lag);
             monitor.hang(hanging);
@@ -269,7 +270,8 @@ public final class SimOperator {
         ElasticClusterStatus status = StatusReport.of(report);
         Optional<ElasticClusterStatus> written =
                 Optional.ofNullable(report.cluster().getStatus());
-        Optional<Duration> again = Stream.concat(l.pace.after(ID, report).stream(), reading.stream()).min(Duration::compareTo);
+        Optional<Duration> again = Stream.concat(l.pace.after(ID, report).stream(), reading.stream())
+                .min(Duration::compareTo);
         switch (l.gate.decide(ID, written, status, report.now())) {
             case StatusGate.Decision.Same() -> again.ifPresent(d -> later(l, d));
             case StatusGate.Decision.Later(var after) ->

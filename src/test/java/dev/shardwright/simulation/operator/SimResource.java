@@ -75,7 +75,8 @@ public final class SimResource {
                                 + (n.blockedBy() == null ? "" : " (" + n.blockedBy() + ")"))
                         .toList()
                 + status.conditions().stream()
-                        .filter(c -> c.getType().equals("Stalled") && c.getStatus().equals("True"))
+                        .filter(c ->
+                                c.getType().equals("Stalled") && c.getStatus().equals("True"))
                         .map(c -> ", STALLED " + c.getReason() + ": " + c.getMessage())
                         .collect(Collectors.joining());
     }

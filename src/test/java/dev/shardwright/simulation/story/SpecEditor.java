@@ -73,7 +73,8 @@ record SpecEditor(ElasticClusterSpec spec) {
     ElasticClusterSpec ignoring(List<OverridableRule> rules) {
         Update u = spec.update();
         Update next = new Update(u.maxUnavailable(), u.maxSurge(), u.restartTrigger(), rules, u.check());
-        return with(spec.version(), spec.image(), spec.nodePools(), spec.config(), next, spec.paused(), spec.hibernate());
+        return with(
+                spec.version(), spec.image(), spec.nodePools(), spec.config(), next, spec.paused(), spec.hibernate());
     }
 
     ElasticClusterSpec restartTrigger(String text) {
@@ -128,7 +129,10 @@ record SpecEditor(ElasticClusterSpec spec) {
     static NodePool grown(NodePool p, int more) {
         int now = Integer.parseInt(p.storage().size().replace("Gi", ""));
         return NodePoolBuilder.builder(p)
-                .storage(new Storage(now + more + "Gi", p.storage().storageClassName(), p.storage().replaceLostVolumeAfter()))
+                .storage(new Storage(
+                        now + more + "Gi",
+                        p.storage().storageClassName(),
+                        p.storage().replaceLostVolumeAfter()))
                 .build();
     }
 

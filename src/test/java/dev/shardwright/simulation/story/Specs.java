@@ -28,16 +28,21 @@ public final class Specs {
 
     /** Like {@link #any}, also with pools whose different roles hold the same shards, and more often with zones. */
     public static ElasticClusterSpec varied(SeededRandom random) {
-        Function<SeededRandom, List<NodePool>> overlapping =
-                r -> List.of(pool("master", r.pick(List.of(1, 3)), MASTER), pool("data", 1, List.of(NodeRole.DATA)), pool("hot", r.between(1, 2), HOT));
+        Function<SeededRandom, List<NodePool>> overlapping = r -> List.of(
+                pool("master", r.pick(List.of(1, 3)), MASTER),
+                pool("data", 1, List.of(NodeRole.DATA)),
+                pool("hot", r.between(1, 2), HOT));
         return with(random.percent(20) ? overlapping : Specs::pools, random, 35);
     }
 
     /** A copy in which each pool replaces a lost volume after this time. */
     public static ElasticClusterSpec replacingLostVolumes(ElasticClusterSpec spec, String after) {
-        return new SpecEditor(spec).pools(spec.nodePools().stream()
-                .map(p -> NodePoolBuilder.builder(p).storage(new Storage(p.storage().size(), null, after)).build())
-                .toList());
+        return new SpecEditor(spec)
+                .pools(spec.nodePools().stream()
+                        .map(p -> NodePoolBuilder.builder(p)
+                                .storage(new Storage(p.storage().size(), null, after))
+                                .build())
+                        .toList());
     }
 
     /** One to three nodes. */
@@ -45,7 +50,8 @@ public final class Specs {
         return with(Specs::fewPools, random, 20);
     }
 
-    private static ElasticClusterSpec with(Function<SeededRandom, List<NodePool>> pools, SeededRandom random, int zonedPercent) {
+    private static ElasticClusterSpec with(
+            Function<SeededRandom, List<NodePool>> pools, SeededRandom random, int zonedPercent) {
         Placement placement = random.percent(zonedPercent) ? new Placement(null, "topology.kubernetes.io/zone") : null;
         return new ElasticClusterSpec(
                 random.pick(VERSIONS),
@@ -89,6 +95,7 @@ public final class Specs {
     }
 
     static NodePool pool(String name, int replicas, List<NodeRole> roles) {
-        return new NodePool(name, replicas, roles, null, null, new Storage("1Gi", null, null), Map.of(), Map.of(), null);
+        return new NodePool(
+                name, replicas, roles, null, null, new Storage("1Gi", null, null), Map.of(), Map.of(), null);
     }
 }

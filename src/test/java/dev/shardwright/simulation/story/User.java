@@ -37,7 +37,9 @@ public final class User {
             int replicas = index.replicas(data);
             if (tooMany && replicas > data - 1) {
                 replicas(world, index, data - 1);
-            } else if (tooMany && replicas > 0 && nodes.stream().anyMatch(node -> node.message().contains("copies of " + index.name() + "["))) {
+            } else if (tooMany
+                    && replicas > 0
+                    && nodes.stream().anyMatch(node -> node.message().contains("copies of " + index.name() + "["))) {
                 replicas(world, index, replicas - 1);
             } else if (onlyCopy && replicas == 0 && data > 1) {
                 replicas(world, index, 1);
@@ -60,11 +62,13 @@ public final class User {
         boolean byZones = world.resource().condition("Stalled", "True").isPresent()
                 && (rules.contains(NodeRule.ClusterNotHealthy) || rules.contains(NodeRule.OnlyCopyOfShard))
                 && routing.withoutPlaceUnless(List.of()).isPresent()
-                && routing.withoutPlaceUnless(routing.allocation().awarenessInFile()).isEmpty();
+                && routing.withoutPlaceUnless(routing.allocation().awarenessInFile())
+                        .isEmpty();
         ElasticClusterSpec spec = world.resource().live().getSpec();
         if (byZones && spec.update().ignoreRules().isEmpty()) {
             world.trace().log("user", "accepts restarts without a replica");
-            world.edit(new SpecEditor(spec).ignoring(List.of(OverridableRule.ClusterNotHealthy, OverridableRule.OnlyCopyOfShard)));
+            world.edit(new SpecEditor(spec)
+                    .ignoring(List.of(OverridableRule.ClusterNotHealthy, OverridableRule.OnlyCopyOfShard)));
         }
     }
 

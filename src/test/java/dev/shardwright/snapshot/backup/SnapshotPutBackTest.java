@@ -61,7 +61,8 @@ class SnapshotPutBackTest {
         assertThat(world.status().snapshot()).isEqualTo(SnapshotWorld.NAME);
         assertThat(world.counts()).isEqualTo(counts);
         assertThat(Instant.parse(world.status().finishedAt())).isBefore(SnapshotWorld.NOON.plusSeconds(60));
-        assertThat(Ownership.by(world.resource, world.kubernetes.objects.get("nightly-counts"))).isTrue();
+        assertThat(Ownership.by(world.resource, world.kubernetes.objects.get("nightly-counts")))
+                .isTrue();
 
         assertThat(again(world, PutBack.FromBackup)).as("a copy of the copy").isEqualTo("True Completed");
         assertThat(world.delete()).isTrue();
@@ -85,7 +86,9 @@ class SnapshotPutBackTest {
         world.cluster.snapshots.clear();
         assertThat(again(world, PutBack.FromBackup)).isEqualTo("False SnapshotMissing");
         assertThat(world.cluster.snapshots).isEmpty();
-        assertThat(world.status().snapshot()).as("retention has nothing to delete").isNull();
+        assertThat(world.status().snapshot())
+                .as("retention has nothing to delete")
+                .isNull();
     }
 
     @Test
@@ -117,9 +120,11 @@ class SnapshotPutBackTest {
     @Test
     void finishedSnapshotFollowsItsGeneration() {
         SnapshotWorld world = finished();
-        assertThat(FinishedWorkflow.isDone(world.resource, world.status().observedGeneration())).isTrue();
+        assertThat(FinishedWorkflow.isDone(world.resource, world.status().observedGeneration()))
+                .isTrue();
         world.resource.getMetadata().setGeneration(2L);
-        assertThat(FinishedWorkflow.isDone(world.resource, world.status().observedGeneration())).isFalse();
+        assertThat(FinishedWorkflow.isDone(world.resource, world.status().observedGeneration()))
+                .isFalse();
         assertThat(world.complete()).isTrue();
         assertThat(world.status().observedGeneration()).isEqualTo(2);
     }
@@ -141,7 +146,9 @@ class SnapshotPutBackTest {
             if (wasTaken) {
                 assertThat(result).as("request %d", request).isEqualTo("True Completed");
                 IndexCount count = world.counts().indices().get("a");
-                assertThat(!count.isCounted() || count.highest() == 1).as("request %d", request).isTrue();
+                assertThat(!count.isCounted() || count.highest() == 1)
+                        .as("request %d", request)
+                        .isTrue();
             }
         }
         assertThat(results).containsExactly("False SnapshotMissing", "True Completed");

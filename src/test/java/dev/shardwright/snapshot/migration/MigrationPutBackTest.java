@@ -43,7 +43,8 @@ class MigrationPutBackTest {
     }
 
     private static boolean usesTarget(ControlledMigration world) {
-        return new TrafficSwitch(world.resource).pointsTo(world.resource.getSpec().target(), world.service);
+        return new TrafficSwitch(world.resource)
+                .pointsTo(world.resource.getSpec().target(), world.service);
     }
 
     @ParameterizedTest

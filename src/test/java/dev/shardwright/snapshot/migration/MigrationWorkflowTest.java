@@ -153,7 +153,9 @@ class MigrationWorkflowTest {
     void rollBackFromTheBeginningChangesNothing() {
         migration.move(Move.RollBack).run(LONG);
         assertThat(migration.result()).isEqualTo("False RolledBack");
-        assertThat(migration.operator.requests).as("only the marks of both clusters are read").isEqualTo(2);
+        assertThat(migration.operator.requests)
+                .as("only the marks of both clusters are read")
+                .isEqualTo(2);
         assertThat(changes()).isEmpty();
         assertThat(migration.source.marks).isEmpty();
         assertThat(migration.target.marks).isEmpty();

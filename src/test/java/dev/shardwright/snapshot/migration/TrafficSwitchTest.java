@@ -148,10 +148,13 @@ class TrafficSwitchTest {
     @Test
     void namesOfServicesHaveTheDomainOfTheCluster() {
         Migration move = toOwnCluster("https://old.legacy.svc:9200");
-        assertThat(Stream.of(move.getSpec().source(), move.getSpec().target())
-                        .map(side -> written(move, CORP, side).orElseThrow().getSpec().getExternalName()))
+        assertThat(Stream.of(move.getSpec().source(), move.getSpec().target()).map(side -> written(move, CORP, side)
+                        .orElseThrow()
+                        .getSpec()
+                        .getExternalName()))
                 .containsExactly(
-                        "old.legacy.svc.k8s.corp", "new-http." + move.getMetadata().getNamespace() + ".svc.k8s.corp");
+                        "old.legacy.svc.k8s.corp",
+                        "new-http." + move.getMetadata().getNamespace() + ".svc.k8s.corp");
     }
 
     @Test

@@ -22,8 +22,8 @@ class ResultConditionsTest {
     /** Writes a status after this number of minutes, and returns the types of the derived conditions. */
     private String write(int minutes, String status, SnapshotReason reason) {
         Instant now = NOON.plusSeconds(60L * minutes);
-        List<Condition> all =
-                ResultConditions.with(restore, now, List.of(Conditions.of(restore, now, "Succeeded", status, reason, "why")));
+        List<Condition> all = ResultConditions.with(
+                restore, now, List.of(Conditions.of(restore, now, "Succeeded", status, reason, "why")));
         restore.setStatus(RestoreStatus.none().toBuilder().conditions(all).build());
         return all.stream().skip(1).map(Condition::getType).collect(Collectors.joining(" "));
     }

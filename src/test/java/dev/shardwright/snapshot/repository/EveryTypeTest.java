@@ -86,7 +86,8 @@ class EveryTypeTest {
 
     private void snapshot(String name, String cluster) {
         world.cluster.snapshots.put(
-                name, new FakeSnapshot(name, Map.of(SnapshotMetadata.CLUSTER, cluster), world.instant(), world.instant()));
+                name,
+                new FakeSnapshot(name, Map.of(SnapshotMetadata.CLUSTER, cluster), world.instant(), world.instant()));
     }
 
     private String after(Duration time) {
@@ -158,7 +159,8 @@ class EveryTypeTest {
         String expected = type == Type.FS ? "False NotVerified" : "True Verified";
         assertThat(after(PERIOD)).isEqualTo(expected);
         assertThat(after(world.pause)).isEqualTo(expected);
-        world.resource.setSpec(resource("r", 0, type.at("new") + "readOnly: true").getSpec());
+        world.resource.setSpec(
+                resource("r", 0, type.at("new") + "readOnly: true").getSpec());
         assertThat(after(Duration.ZERO)).isEqualTo("True Verified");
     }
 
@@ -174,7 +176,8 @@ class EveryTypeTest {
     @ParameterizedTest
     @EnumSource
     void aRegistrationThatAnotherClientHasChangedIsNeverOverwrittenOrRemoved(Type type) {
-        for (RepositoryInfo theirs : new RepositoryInfo[] {registration(type, "q", false), registration(type, "q", true)}) {
+        for (RepositoryInfo theirs :
+                new RepositoryInfo[] {registration(type, "q", false), registration(type, "q", true)}) {
             ready(type, "deletionPolicy: Deregister");
             world.registered.put("r", theirs);
             assertThat(after(PERIOD)).isEqualTo(type == Type.EXISTING ? "True Verified" : "False NameTaken");
@@ -194,7 +197,8 @@ class EveryTypeTest {
         world.uuid = Optional.of("new cluster");
         assertThat(after(Duration.ofSeconds(1))).isEqualTo("False SecondWriter");
         assertThat(world.changes()).containsExactly("putReadOnly");
-        world.resource.setSpec(resource("r", 0, type.at("p") + "allowSecondWriter: true").getSpec());
+        world.resource.setSpec(
+                resource("r", 0, type.at("p") + "allowSecondWriter: true").getSpec());
         assertThat(after(Duration.ZERO)).isEqualTo("True Verified");
     }
 
@@ -238,7 +242,8 @@ class EveryTypeTest {
     @ParameterizedTest
     @EnumSource
     void readersAndAllowedWritersAreNotRefused(Type type) {
-        for (String[] pair : new String[][] {{"readOnly: true", ""}, {"", "readOnly: true"}, {"allowSecondWriter: true", ""}}) {
+        for (String[] pair :
+                new String[][] {{"readOnly: true", ""}, {"", "readOnly: true"}, {"allowSecondWriter: true", ""}}) {
             world = world("r", 0, type, "p", pair[0]);
             world.others.add(older(type, "p", pair[1]));
             assertThat(after(Duration.ZERO)).isEqualTo("True Verified");
@@ -339,7 +344,11 @@ class EveryTypeTest {
         world = world("r", 0, Type.S3, "p", "");
         world.resource = resource("r", 0, ES + place);
         assertThat(after(Duration.ZERO)).isEqualTo("False SecretMissing");
-        world.credentials = Optional.of(new SecretBuilder().withNewMetadata().endMetadata().addToData("other", "YQ==").build());
+        world.credentials = Optional.of(new SecretBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .addToData("other", "YQ==")
+                .build());
         assertThat(after(Duration.ZERO)).isEqualTo("False SecretMissing");
         assertThat(world.requests).isEmpty();
     }
@@ -354,8 +363,11 @@ class EveryTypeTest {
         world.delete();
         assertThat(world.registered).hasSize(type == Type.EXISTING ? 1 : 0);
         assertThat(world.cluster.snapshots).containsOnlyKeys("first");
-        world.resource.setSpec(resource("r", 0, EXTERNAL + "deletionPolicy: Deregister").getSpec());
-        assertThat(RepositoryRemoval.isNeeded(world.resource)).as("handed over to another client").isFalse();
+        world.resource.setSpec(
+                resource("r", 0, EXTERNAL + "deletionPolicy: Deregister").getSpec());
+        assertThat(RepositoryRemoval.isNeeded(world.resource))
+                .as("handed over to another client")
+                .isFalse();
     }
 
     // ---- put back without status and UID

@@ -46,19 +46,16 @@ class RepositoryConflictsTest {
     })
     void theSameBucketIsTheSameLocation(String mine, String other, boolean same) {
         SnapshotRepository older = verified(repo("other").in("else").age(60).s3(bucket(other, "p", null, null)));
-        assertThat(secondWriter(in(mine, "p").build(), List.of(older))
-                        .isPresent())
+        assertThat(secondWriter(in(mine, "p").build(), List.of(older)).isPresent())
                 .isEqualTo(same);
-        assertThat(secondWriter(in(mine, "q").build(), List.of(older)))
-                .isEmpty();
+        assertThat(secondWriter(in(mine, "q").build(), List.of(older))).isEmpty();
     }
 
     @Test
     void theOlderRepositoryHasPriority() {
         SnapshotRepository older = verified(repo("a").in("else").age(60).s3(bucket(null, null, null, null)));
         SnapshotRepository mine = in(null, null).build();
-        assertThat(secondWriter(mine, List.of(mine, older)).orElseThrow())
-                .contains("SnapshotRepository else/a");
+        assertThat(secondWriter(mine, List.of(mine, older)).orElseThrow()).contains("SnapshotRepository else/a");
         assertThat(secondWriter(older, List.of(mine, older))).isEmpty();
     }
 
@@ -79,8 +76,7 @@ class RepositoryConflictsTest {
         assertThat(secondWriter(mine, List.of(verified(claim)))).isPresent();
         assertThat(RepositoryConflicts.nameConflict(mine, List.of(verified(claim))))
                 .isPresent();
-        assertThat(secondWriter(mine, List.of(claim.in("ns").build())))
-                .isPresent();
+        assertThat(secondWriter(mine, List.of(claim.in("ns").build()))).isPresent();
     }
 
     @Test
@@ -91,8 +87,7 @@ class RepositoryConflictsTest {
                 .isEmpty();
         SnapshotRepository terminating = older.build();
         terminating.getMetadata().setDeletionTimestamp("2026-05-01T12:00:00Z");
-        assertThat(secondWriter(in(null, null).build(), List.of(terminating)))
-                .isEmpty();
+        assertThat(secondWriter(in(null, null).build(), List.of(terminating))).isEmpty();
     }
 
     @Test
@@ -102,8 +97,7 @@ class RepositoryConflictsTest {
         SnapshotRepository b =
                 repo("b").age(90).s3(bucket(null, null, null, null)).build();
         SnapshotRepository mine = in(null, null).build();
-        assertThat(secondWriter(mine, List.of(a, b)))
-                .isEqualTo(secondWriter(mine, List.of(b, a)));
+        assertThat(secondWriter(mine, List.of(a, b))).isEqualTo(secondWriter(mine, List.of(b, a)));
     }
 
     @ParameterizedTest(name = "external {0}, namespace {1}, name {2}: {3}")

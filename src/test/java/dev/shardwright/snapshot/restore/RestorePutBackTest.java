@@ -22,11 +22,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A Restore that is created again without its status. */
 class RestorePutBackTest {
-    
 
     private static RestoreWorld world(long seed, String... more) {
         RestoreWorld world = new RestoreWorld(
-                new CheckedCluster(), seed, Stream.concat(Stream.of("conflict: Overwrite"), Stream.of(more)).toArray(String[]::new));
+                new CheckedCluster(),
+                seed,
+                Stream.concat(Stream.of("conflict: Overwrite"), Stream.of(more)).toArray(String[]::new));
         world.stopAfter(36_000);
         world.storesJson = false;
         world.storeTwoIndices();
@@ -161,7 +162,7 @@ class RestorePutBackTest {
             RestoreWorld world = world(request);
             world.operator.stopAfterRequests(request);
             wasFinished = world.restore();
-            
+
             world.operator.disturb(0.1);
             results.add(again(world, how));
             assertThat(world.cluster.restores).as("request %d", request).isLessThanOrEqualTo(1);
@@ -169,7 +170,6 @@ class RestorePutBackTest {
                 assertThat(index.open).isTrue();
                 assertThat(index.settings).doesNotContainKey("index.refresh_interval");
             });
-            
         }
         assertThat(results).contains("False PutBack", "True AlreadyRestored");
     }
