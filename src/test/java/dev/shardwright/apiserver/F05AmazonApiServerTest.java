@@ -35,7 +35,9 @@ class F05AmazonApiServerTest extends OperatorTest {
             try (exchange) {
                 String name = exchange.getRequestURI().getPath().split("/", -1)[2];
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-                byte[] answer = answer(exchange.getRequestMethod(), name, body).getBytes(StandardCharsets.UTF_8);
+                boolean lists = exchange.getRequestURI().getPath().endsWith("/_all");
+                byte[] answer = (lists ? "{\"snapshots\":[]}" : answer(exchange.getRequestMethod(), name, body))
+                        .getBytes(StandardCharsets.UTF_8);
                 boolean missing = exchange.getRequestMethod().equals("GET") && !repositories.containsKey(name);
                 exchange.sendResponseHeaders(missing ? 404 : 200, answer.length);
                 exchange.getResponseBody().write(answer);
