@@ -163,6 +163,10 @@ public final class Convergence {
     private void shards() {
         world.elasticsearch()
                 .routing()
+                .withoutPlaceByTransientAwareness()
+                .ifPresent(shard -> differences.add("awareness keeps a replica of " + shard + " unassigned"));
+        world.elasticsearch()
+                .routing()
                 .unsettledShard()
                 .ifPresent(shard -> differences.add("not all copies of " + shard + " are started"));
     }

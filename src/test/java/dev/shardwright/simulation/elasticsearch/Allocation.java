@@ -60,7 +60,7 @@ public final class Allocation {
     }
 
     /** The awareness attributes in the file of the elected master. */
-    public List<String> awarenessInFile() {
+    List<String> awarenessInFile() {
         return cluster.master().filter(master -> master.attributes().containsKey(EsNode.ZONE)).isPresent()
                 ? List.of(EsNode.ZONE)
                 : List.of();

@@ -280,6 +280,11 @@ public final class Routing {
                 .findFirst();
     }
 
+    /** Returns a shard with a replica that only the transient awareness attributes keep unassigned. */
+    public Optional<Shard> withoutPlaceByTransientAwareness() {
+        return withoutPlaceUnless(allocation.awarenessInFile());
+    }
+
     private Optional<EsNode> best(Shard shard, Copy copy) {
         return dataNodes().stream()
                 .filter(n -> hasRoom(n) && allocation.allows(shard, copy, n, this))

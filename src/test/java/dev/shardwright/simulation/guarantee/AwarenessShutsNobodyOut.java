@@ -1,6 +1,9 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.simulation.World;
+import dev.shardwright.simulation.elasticsearch.EsNode;
+import dev.shardwright.simulation.elasticsearch.Routing;
+import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,10 +12,14 @@ import java.util.Optional;
  * operator needs to remove them.
  */
 final class AwarenessShutsNobodyOut implements Guarantee {
-    private static final long LONGEST = 120_000;
+    private static final long FOR_NODES = 120_000;
+    /** No event reports a new index, and after a failed poll the operator reads no shards for five minutes. */
+    private static final long FOR_REPLICAS = 420_000;
+
     private static final long INTERVAL = 10_000;
 
-    private long since;
+    private long nodeSince;
+    private long replicaSince;
     private long due;
 
     @Override
@@ -22,27 +29,22 @@ final class AwarenessShutsNobodyOut implements Guarantee {
             return;
         }
         due = now + INTERVAL;
+        Routing routing = world.elasticsearch().routing();
+        List<String> attributes = routing.allocation().transientAwareness();
         boolean mayReact = world.operator().uptime() > 0
                 && !world.resource().live().getSpec().paused()
                 && world.elasticsearch().master().isPresent();
-        Optional<String> harm = mayReact ? harm(world) : Optional.empty();
-        if (harm.isEmpty()) {
-            since = now;
-        } else if (now - since > LONGEST) {
-            throw broken(harm.get());
+        Optional<EsNode> node = world.elasticsearch().liveMembers().stream()
+                .filter(n -> mayReact && n.holdsShards() && !n.attributes().keySet().containsAll(attributes))
+                .findFirst();
+        Optional<Shard> shard = mayReact ? routing.withoutPlaceByTransientAwareness() : Optional.empty();
+        nodeSince = node.isPresent() ? nodeSince : now;
+        replicaSince = shard.isPresent() ? replicaSince : now;
+        if (now - nodeSince > FOR_NODES) {
+            throw broken(node.orElseThrow(), " gets no shard, because it lacks one of ", attributes);
         }
-    }
-
-    private static Optional<String> harm(World world) {
-        List<String> attributes = world.elasticsearch().routing().allocation().transientAwareness();
-        if (attributes.isEmpty()) {
-            return Optional.empty();
+        if (now - replicaSince > FOR_REPLICAS) {
+            throw broken("a replica of ", shard.orElseThrow(), " has no place because of ", attributes);
         }
-        return world.elasticsearch().liveMembers().stream()
-                .filter(node -> node.holdsShards() && !node.attributes().keySet().containsAll(attributes))
-                .findFirst()
-                .map(node -> node + " gets no shard, because it lacks one of " + attributes)
-                .or(() -> world.elasticsearch().routing().withoutPlaceUnless(world.elasticsearch().routing().allocation().awarenessInFile())
-                        .map(shard -> "a replica of " + shard + " has no place because of " + attributes));
     }
 }

@@ -60,7 +60,7 @@ public final class User {
         boolean byZones = world.resource().condition("Stalled", "True").isPresent()
                 && (rules.contains(NodeRule.ClusterNotHealthy) || rules.contains(NodeRule.OnlyCopyOfShard))
                 && routing.withoutPlaceUnless(List.of()).isPresent()
-                && routing.withoutPlaceUnless(routing.allocation().awarenessInFile()).isEmpty();
+                && routing.withoutPlaceByTransientAwareness().isEmpty();
         ElasticClusterSpec spec = world.resource().live().getSpec();
         if (byZones && spec.update().ignoreRules().isEmpty()) {
             world.trace().log("user", "accepts restarts without a replica");
