@@ -135,6 +135,13 @@ enum ScriptedStory {
         d.advance(60_000);
         d.failCalls();
     }),
+    /** Two nodes may restart at once, but each is in another zone. */
+    ZONES_RESTARTED(spec("master: 1, data: 3", "placement: {zoneKey: topology.kubernetes.io/zone}"), d -> {
+        d.settle();
+        d.apply(spec(
+                "master: 1, data: 3",
+                "placement: {zoneKey: topology.kubernetes.io/zone}\nupdate: {maxUnavailable: 2, restartTrigger: now}"));
+    }),
     /** One of three masters is removed while the others need a restart. */
     VOTERS_CHANGE_BEFORE_RESTART(spec("master+data: 3"), d -> {
         d.settle();

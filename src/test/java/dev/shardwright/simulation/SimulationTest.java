@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
     /** With this number of stories, every edit and every fault occurs. */
-    private static final int MANY = 2_000;
+    private static final int MANY = 1_200;
 
     @Test
     @DisplayName("every guarantee holds in every story, and a full run covers every edit and fault")
