@@ -51,7 +51,7 @@ final class IncidentStory {
     /** Runs the story of a seed. Successive seeds of this kind have each incident in turn. */
     static Simulation.Result run(long seed, boolean traced) {
         IncidentStory story = new IncidentStory(seed, ReconciliationFactory.REAL, traced);
-        Incident incident = Incident.values()[Math.floorMod(seed / ONE_IN, Incident.values().length)];
+        Incident incident = List.of(Incident.values()).get(Math.floorMod(seed / ONE_IN, Incident.values().length));
         return Simulation.Result.of(story.world, () -> {
             story.world.trace().count(incident);
             story.world

@@ -93,7 +93,7 @@ public final class StorageClass {
     /** The capacity of a volume for a request. */
     public Quantity capacityFor(Quantity request) {
         return growth == Growth.ROUNDING_UP
-                ? new Quantity((Math.ceilDiv(bytes(request), ROUNDS_TO) * ROUNDS_TO >> 30) + "Gi")
+                ? new Quantity(((Math.ceilDiv(bytes(request), ROUNDS_TO) * ROUNDS_TO) >> 30) + "Gi")
                 : request;
     }
 
