@@ -12,6 +12,11 @@ import java.util.stream.Stream;
  */
 @Singleton
 public class DirectApiServer implements KubernetesConfigCustomizer {
+    /** For the client that the operator framework creates without this class, and never uses. */
+    static void hideNoProxy() {
+        System.setProperty("no.proxy", System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "localhost"));
+    }
+
     @Override
     public void customize(Config config) {
         if (isFromEnvironment(config.getHttpsProxy())) {

@@ -33,6 +33,7 @@ public final class Main {
             System.err.println(e.getMessage());
             System.exit(INVALID_INPUT);
         }
+        DirectApiServer.hideNoProxy();
         Quarkus.run();
     }
 }

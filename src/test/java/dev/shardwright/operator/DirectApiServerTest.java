@@ -42,6 +42,17 @@ class DirectApiServerTest {
     }
 
     @Test
+    void aClientWithoutTheCustomizerStartsToo() {
+        System.setProperty("https.proxy", "http://localhost:3128");
+        System.setProperty("no.proxy", "*.example.org");
+        DirectApiServer.hideNoProxy();
+        Config config = Config.empty();
+        Config.configFromSysPropsOrEnvVars(config);
+        config.setMasterUrl("https://localhost:6443/");
+        assertThatCode(() -> start(config)).doesNotThrowAnyException();
+    }
+
+    @Test
     void theProxyOfAKubeconfigStays() {
         Config config = Config.empty();
         config.setHttpsProxy("http://localhost:8888");

@@ -53,7 +53,9 @@ public record PodWait(Cause cause, String message, Instant until) {
         if (state == NodeCondition.State.Member) {
             return Optional.empty();
         }
+        // The scheduler sets its condition only after it has waited ten minutes for a volume.
         Instant until = Stream.of("PodScheduled", "ContainersReady")
+                .filter(condition -> state != NodeCondition.State.Scheduling)
                 .flatMap(condition -> NodeCondition.changed(condition, pod).stream())
                 .max(Comparator.naturalOrder())
                 .orElseGet(() -> Timestamps.created(pod))

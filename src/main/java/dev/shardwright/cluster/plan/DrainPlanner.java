@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.elasticsearch.ElasticsearchStep;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ final class DrainPlanner {
             boolean begun = plan.intent() == Remove
                     && actual.contains(plan.node())
                     && s.shards().lostPrimaries().isEmpty();
-            if (drains || begun) {
+            if (drains || begun || (actual.contains(plan.node()) && leavesWithItsData(plan.view(), s))) {
                 wanted.add(plan.node());
             }
         }
@@ -49,5 +50,15 @@ final class DrainPlanner {
         }
         steps.addAll(AwarenessPlanner.steps(s, wanted));
         return steps;
+    }
+
+    /** Such a node is still a member during its stop delay. A shard that starts on it then would be lost. */
+    private static boolean leavesWithItsData(NodeView node, PlanContext s) {
+        boolean stops = node.condition().state() == NodeCondition.State.Leaving;
+        boolean scaledAway = s.seen()
+                .statefulSet(node.pool())
+                .filter(set -> node.ordinal() >= set.getSpec().getReplicas())
+                .isPresent();
+        return node.is(Remove) ? stops || scaledAway : stops && node.losesVolume();
     }
 }

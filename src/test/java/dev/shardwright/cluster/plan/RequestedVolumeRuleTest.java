@@ -62,6 +62,15 @@ class RequestedVolumeRuleTest {
     }
 
     @Test
+    void getsNoNewIndexWhileItStopsWithItsVolume() {
+        Scene scene = drained()
+                .world(w -> w.deleteClaim(NODE))
+                .pod(NODE, pod -> pod.ready().leaving())
+                .answers(a -> a.shards("new/0: -"));
+        assertThat(scene.steps()).noneMatch(Drain.class::isInstance);
+    }
+
+    @Test
     void theDrainEndsWithoutTheAnnotation() {
         assertThat(Scene.running("master 3 master", "data 3 data")
                         .answers(a -> a.draining(NODE))
