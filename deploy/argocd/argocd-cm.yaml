@@ -58,7 +58,12 @@ data:
       return health("Healthy", result)
     end
 
-    -- These end when another resource is ready.
+    -- Only Stalled is a failure, as for Flux and Helm. But a red cluster does not serve all of its data.
+    if is("Stalled", "False") and reason ~= "HealthRed" then
+      return health("Progressing", result)
+    end
+
+    -- Without the condition Stalled, the reason decides. These end when another resource is ready.
     local waiting = {
       ClusterMissing = true,
       ClusterNotFormed = true,

@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -355,15 +358,19 @@ spec:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       heap:
-                        description: "Java heap, for example 4Gi. Default: half of\
-                          \ the memory limit of the Elasticsearch container, at most\
-                          \ 31Gi (above that the JVM loses compressed object pointers)."
+                        description: "Java heap, for example 4Gi. As in -Xmx, 4g means\
+                          \ 4Gi and 512m means 512Mi. As in Kubernetes, G and M are\
+                          \ powers of 1000. Default: half of the memory limit of the\
+                          \ Elasticsearch container, at most 31Gi (above that the\
+                          \ JVM loses compressed object pointers)."
                         maxLength: 30
                         type: string
                         x-kubernetes-validations:
                           - message: "heap must be a positive quantity, for example\
-                              \ 1Gi or 400Mi"
-                            rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
+                              \ 1Gi or 400Mi, or a size as in -Xmx, for example 1g\
+                              \ or 400m"
+                            rule: "(isQuantity(self) && quantity(self).isGreaterThan(quantity('0')))\
+                              \ || self.matches('^[1-9][0-9]{0,6}g$')"
                       name:
                         description: "Name of the pool, unique in the cluster. The\
                           \ StatefulSet is called <cluster>-<pool>, its nodes <cluster>-<pool>-0\
@@ -456,9 +463,26 @@ spec:
                       storage:
                         description: The volume of each node.
                         properties:
+                          replaceLostVolumeAfter:
+                            description: "For volumes on the disk of one host. If\
+                              \ the Kubernetes node has not existed for this time,\
+                              \ for example 10m, and other nodes have all data, the\
+                              \ operator deletes the volume claim, and the node starts\
+                              \ with a new volume. Default: never. The operator needs\
+                              \ an additional permission: deploy/lost-volumes."
+                            maxLength: 16
+                            type: string
+                            x-kubernetes-validations:
+                              - message: "storage.replaceLostVolumeAfter: use hours,\
+                                  \ minutes and seconds, at least 10s, for example\
+                                  \ 90s, 5m or 1h30m"
+                                rule: "self.matches('^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')\
+                                  \ && duration(self) >= duration('10s')"
                           size:
                             description: "Size of each node's volume, for example\
-                              \ 100Gi. It can be increased, but not reduced."
+                              \ 100Gi. It can be increased. It can be reduced only\
+                              \ to take back an increase that the volumes have not\
+                              \ reached."
                             maxLength: 30
                             type: string
                             x-kubernetes-validations:
@@ -467,29 +491,21 @@ spec:
                                 rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
                           storageClassName:
                             description: "StorageClass of the volumes. Default: the\
-                              \ default class of the Kubernetes cluster. It cannot\
-                              \ change afterwards; to move to another class, add a\
-                              \ pool and remove this one."
+                              \ default class of the Kubernetes cluster. An empty\
+                              \ string means no class, for volumes that were created\
+                              \ by hand. It cannot change afterwards; to move to another\
+                              \ class, add a pool and remove this one."
                             maxLength: 253
-                            minLength: 1
                             type: string
                         required:
                           - size
                         type: object
                         x-kubernetes-validations:
-                          - fieldPath: .size
-                            message: "storage.size cannot shrink: volumes only grow;\
-                              \ add a pool with smaller volumes and remove this one"
-                            messageExpression: "'storage.size cannot shrink from '\
-                              \ + oldSelf.size + ' to ' + self.size + ': volumes only\
-                              \ grow; add a pool with smaller volumes and remove this\
-                              \ one'"
-                            rule: '!isQuantity(self.size) || !isQuantity(oldSelf.size)
-                              || quantity(self.size).compareTo(quantity(oldSelf.size))
-                              >= 0'
                           - fieldPath: .storageClassName
                             message: "storage.storageClassName cannot change: add\
-                              \ a pool with the other class and remove this one"
+                              \ a pool with the other class and remove this one. If\
+                              \ the cluster has not formed yet, delete this resource\
+                              \ and its volume claims, and apply it again"
                             rule: has(self.storageClassName) == has(oldSelf.storageClassName)
                               && (!has(self.storageClassName) || self.storageClassName
                               == oldSelf.storageClassName)
@@ -696,6 +712,15 @@ spec:
                         restart of all nodes.
                       maxLength: 100
                       type: string
+                    stopDelaySeconds:
+                      description: "How many seconds a node goes on serving requests\
+                        \ after its pod was deleted or evicted, so that Services and\
+                        \ load balancers can remove it first. Default 15. With 0,\
+                        \ it stops at once. The termination grace period of the pods\
+                        \ is 120 s plus this time. A change restarts the nodes."
+                      maximum: 600
+                      minimum: 0
+                      type: integer
                   type: object
                 version:
                   description: "Version of Elasticsearch: 7.17.x, 8.x.y or 9.x.y,\
@@ -927,6 +952,8 @@ spec:
                   type: string
               type: object
               description: The observed state. Set by the operator; do not edit.
+              default:
+                observedGeneration: -1
           type: object
           x-kubernetes-validations:
             - message: "metadata.name must begin with a letter and contain only lower-case\

@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -426,6 +429,8 @@ spec:
               type: object
               description: "What was done, and what comes next. Set by the operator;\
                 \ do not edit."
+              default:
+                observedGeneration: -1
           type: object
           description: "Optimizes, closes and deletes the old indices of a cluster,\
             \ one at a time. An index is deleted only if a snapshot has all of its\

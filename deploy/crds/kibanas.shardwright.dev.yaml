@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -434,8 +437,14 @@ spec:
                   description: "The version that the pods run. During an upgrade,\
                     \ the earlier one."
                   type: string
+                waitingSince:
+                  description: "While a change is in progress: when it last made progress\
+                    \ (RFC 3339)."
+                  type: string
               type: object
               description: The observed state. Set by the operator; do not edit.
+              default:
+                observedGeneration: -1
           type: object
           x-kubernetes-validations:
             - message: "metadata.name must begin with a letter, contain only lower-case\

@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -526,6 +529,8 @@ spec:
               type: object
               description: The progress and the result. Set by the operator; do not
                 edit.
+              default:
+                observedGeneration: -1
           type: object
           x-kubernetes-validations:
             - fieldPath: .spec

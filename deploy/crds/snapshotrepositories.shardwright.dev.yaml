@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -387,8 +390,8 @@ spec:
                     \ host of an external one."
                   type: string
                 conditions:
-                  description: "Ready: registered, and verified by every node of the\
-                    \ cluster."
+                  description: "Ready: registered, verified by every node of the cluster,\
+                    \ and its snapshots can be read. Stalled: a user must do something."
                   items:
                     properties:
                       lastTransitionTime:
@@ -430,6 +433,10 @@ spec:
                   items:
                     type: string
                   type: array
+                readSnapshot:
+                  description: The snapshot that was read then. The next check reads
+                    it again.
+                  type: string
                 registered:
                   description: "Digest of the last registration. When it changes,\
                     \ the repository is registered again."
@@ -452,8 +459,14 @@ spec:
                 verifiedNodes:
                   description: How many nodes verified it.
                   type: integer
+                writesTo:
+                  description: "For the type existing: the storage location to which\
+                    \ the cluster writes."
+                  type: string
               type: object
               description: The observed state. Set by the operator; do not edit.
+              default:
+                observedGeneration: -1
           type: object
           x-kubernetes-validations:
             - message: "metadata.name cannot be the name of the repository in Elasticsearch:\

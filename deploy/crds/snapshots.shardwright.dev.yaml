@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -248,6 +251,8 @@ spec:
               type: object
               description: The progress and the result. Set by the operator; do not
                 edit.
+              default:
+                observedGeneration: -1
           type: object
           description: "Takes a snapshot, once. Succeeded: the snapshot contains all\
             \ shards, and the documents of each index were counted, so that a Restore\

@@ -6,6 +6,9 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: "Delete=false,Prune=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kapp.k14s.io/delete-strategy: orphan
+    client.lifecycle.config.k8s.io/deletion: detach
 spec:
   group: shardwright.dev
   names:
@@ -143,9 +146,26 @@ spec:
                         storage:
                           description: The volume of each node.
                           properties:
+                            replaceLostVolumeAfter:
+                              description: "For volumes on the disk of one host. If\
+                                \ the Kubernetes node has not existed for this time,\
+                                \ for example 10m, and other nodes have all data,\
+                                \ the operator deletes the volume claim, and the node\
+                                \ starts with a new volume. Default: never. The operator\
+                                \ needs an additional permission: deploy/lost-volumes."
+                              maxLength: 16
+                              type: string
+                              x-kubernetes-validations:
+                                - message: "storage.replaceLostVolumeAfter: use hours,\
+                                    \ minutes and seconds, at least 10s, for example\
+                                    \ 90s, 5m or 1h30m"
+                                  rule: "self.matches('^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')\
+                                    \ && duration(self) >= duration('10s')"
                             size:
                               description: "Size of each node's volume, for example\
-                                \ 100Gi. It can be increased, but not reduced."
+                                \ 100Gi. It can be increased. It can be reduced only\
+                                \ to take back an increase that the volumes have not\
+                                \ reached."
                               maxLength: 30
                               type: string
                               x-kubernetes-validations:
@@ -154,30 +174,22 @@ spec:
                                   rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
                             storageClassName:
                               description: "StorageClass of the volumes. Default:\
-                                \ the default class of the Kubernetes cluster. It\
-                                \ cannot change afterwards; to move to another class,\
-                                \ add a pool and remove this one."
+                                \ the default class of the Kubernetes cluster. An\
+                                \ empty string means no class, for volumes that were\
+                                \ created by hand. It cannot change afterwards; to\
+                                \ move to another class, add a pool and remove this\
+                                \ one."
                               maxLength: 253
-                              minLength: 1
                               type: string
                           required:
                             - size
                           type: object
                           x-kubernetes-validations:
-                            - fieldPath: .size
-                              message: "storage.size cannot shrink: volumes only grow;\
-                                \ add a pool with smaller volumes and remove this\
-                                \ one"
-                              messageExpression: "'storage.size cannot shrink from\
-                                \ ' + oldSelf.size + ' to ' + self.size + ': volumes\
-                                \ only grow; add a pool with smaller volumes and remove\
-                                \ this one'"
-                              rule: '!isQuantity(self.size) || !isQuantity(oldSelf.size)
-                                || quantity(self.size).compareTo(quantity(oldSelf.size))
-                                >= 0'
                             - fieldPath: .storageClassName
                               message: "storage.storageClassName cannot change: add\
-                                \ a pool with the other class and remove this one"
+                                \ a pool with the other class and remove this one.\
+                                \ If the cluster has not formed yet, delete this resource\
+                                \ and its volume claims, and apply it again"
                               rule: has(self.storageClassName) == has(oldSelf.storageClassName)
                                 && (!has(self.storageClassName) || self.storageClassName
                                 == oldSelf.storageClassName)
@@ -533,6 +545,8 @@ spec:
               type: object
               description: "Past runs, and the next ones. Set by the operator; do\
                 \ not edit."
+              default:
+                observedGeneration: -1
           type: object
           x-kubernetes-validations:
             - message: "metadata.name can have at most 40 characters: its snapshots\
