@@ -42,10 +42,13 @@ final class RecordingProxy implements AutoCloseable {
         try (client) {
             String head = head(client.getInputStream());
             if (!head.contains(header)) {
-                write(
-                        client,
-                        "HTTP/1.1 407 Login\r\nProxy-Authenticate: Basic realm=\"proxy\"\r\n"
-                                + "Content-Length: 0\r\nConnection: close\r\n\r\n");
+                write(client, """
+                        HTTP/1.1 407 Login\r
+                        Proxy-Authenticate: Basic realm="proxy"\r
+                        Content-Length: 0\r
+                        Connection: close\r
+                        \r
+                        """);
                 client.getInputStream().readAllBytes();
                 return;
             }

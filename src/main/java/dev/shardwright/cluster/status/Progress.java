@@ -39,6 +39,7 @@ final class Progress {
      * Numbers that rise on the way to the spec. Only a value that is higher than ever before is progress, so a node that
      * joins and leaves again and again makes none.
      */
+    @SuppressWarnings("EnumOrdinal") // The states are declared in the order in which they are reached.
     static Map<String, Long> marks(ReconcileResult report) {
         Map<String, Long> marks = new HashMap<>();
         marks.put("bootstrap", (long) report.plan().bootstrap().state().ordinal());
@@ -90,6 +91,7 @@ final class Progress {
                 .anyMatch(node -> node.blockedBy().filter(rules::contains).isPresent());
     }
 
+    @SuppressWarnings("EnumOrdinal") // So are the rules and the phases.
     private static void addMarks(NodePlan node, Map<String, Long> marks) {
         String key = node.node() + " " + node.intent() + " "
                 + node.view().pod().map(Observation::revisionOf).orElse("");

@@ -35,7 +35,8 @@ final class AwarenessShutsNobodyOut implements Guarantee {
                 && !world.resource().live().getSpec().paused()
                 && world.elasticsearch().master().isPresent();
         Optional<EsNode> node = world.elasticsearch().liveMembers().stream()
-                .filter(n -> mayReact && n.holdsShards() && !n.attributes().keySet().containsAll(attributes))
+                .filter(n ->
+                        mayReact && n.holdsShards() && !n.attributes().keySet().containsAll(attributes))
                 .findFirst();
         Optional<Shard> shard = mayReact ? routing.withoutPlaceByTransientAwareness() : Optional.empty();
         nodeSince = node.isPresent() ? nodeSince : now;
