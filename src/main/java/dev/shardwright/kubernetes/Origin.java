@@ -18,6 +18,9 @@ public final class Origin {
     /** Annotation on a finished resource: "true" until its {@code Marks} are in Elasticsearch. */
     public static final String MARK_PENDING = Names.GROUP + "/mark-pending";
 
+    /** Annotation on a Snapshot that was created again without its status: the UID of the copy that has found the snapshot. */
+    public static final String FOUND_BY = Names.GROUP + "/found-by";
+
     /** Velero sets it on each object that it creates. */
     private static final String RESTORED_BY_VELERO = "velero.io/restore-name";
 
@@ -35,6 +38,15 @@ public final class Origin {
     /** The UID of the resource for which the work was started, or will be started. */
     public static String uid(HasMetadata resource) {
         return recorded(resource).orElse(resource.getMetadata().getUid());
+    }
+
+    /**
+     * The UID whose snapshot a Snapshot may delete. A copy that came with its status has not taken over the snapshot of the
+     * original, which may still exist in another Kubernetes cluster.
+     */
+    public static String uidForDeletion(HasMetadata snapshot) {
+        String own = snapshot.getMetadata().getUid();
+        return Labels.annotation(snapshot, FOUND_BY).filter(own::equals).isPresent() ? uid(snapshot) : own;
     }
 
     /** Whether the work was started for an earlier resource, of which this one is a copy. */

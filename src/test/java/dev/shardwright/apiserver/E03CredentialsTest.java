@@ -285,7 +285,7 @@ class E03CredentialsTest extends OperatorTest {
                 new External(url, secret, null, null),
                 null,
                 null,
-                new FsLocation("/snap"),
+                new FsLocation("/snap/" + name),
                 false,
                 Map.of(),
                 false,

@@ -28,7 +28,7 @@ class HttpQueriesTest extends OneServerTest {
                         copy("one", 0, false, State.STARTED, Optional.of("a2"), Optional.empty()),
                         copy("two", 0, true, State.UNASSIGNED, Optional.empty(), Optional.empty()));
         assertThat(server.requests()).singleElement().satisfies(request -> assertThat(request)
-                .startsWith("GET /_cluster/state/master_node,nodes,metadata,routing_table?master_timeout=3s")
+                .startsWith("GET /_cluster/state/master_node,nodes,metadata,blocks,routing_table?master_timeout=3s")
                 .contains(",routing_table Host"));
     }
 

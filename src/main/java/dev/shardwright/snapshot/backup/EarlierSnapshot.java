@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.backup;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -55,8 +57,11 @@ record EarlierSnapshot(
                 known.map(name -> require(repository, name)).or(() -> search(repository));
 
         boolean isPutBack = found.isPresent() || Origin.isUnknown(resource);
-        found.ifPresent(
-                info -> run.annotate(Origin.annotation(resource, info.metadata().get(SnapshotMetadata.UID))));
+        found.ifPresent(info -> {
+            Map<String, String> annotations = new HashMap<>(Origin.annotation(resource, info.metadata().get(SnapshotMetadata.UID)));
+            annotations.put(Origin.FOUND_BY, resource.getMetadata().getUid());
+            run.annotate(annotations);
+        });
         orphan.filter(map -> isPutBack
                         && (isEmpty(map) || (counted.isPresent() && counted.equals(found.map(SnapshotInfo::name)))))
                 .ifPresent(map -> objects.adopt(map, own));

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
@@ -70,7 +72,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     private void delete(Snapshot snapshot, String repository, DeletionRule rule) {
         String name = snapshot.getStatus().snapshot();
         Optional<SnapshotInfo> wanted = cluster.require(api -> api.snapshot(repository, name))
-                .filter(info -> SnapshotCounts.isTakenFor(snapshot, info))
+                .filter(info -> Origin.uidForDeletion(snapshot).equals(info.metadata().get(SnapshotMetadata.UID)))
                 .filter(info -> rule == DeletionRule.Delete || info.state() == SnapshotInfo.State.IN_PROGRESS);
         if (wanted.isPresent()) {
             cluster.require(api -> api.deleteSnapshot(repository, name));

@@ -118,7 +118,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
         String repository = Registration.name(deletion.repository().orElseThrow());
         String name = expired.nameInRepository().orElseThrow();
         ExpiredSnapshot.Result result = new ExpiredSnapshot(
-                        cluster(deletion.repository()), repository, name, Origin.uid(expired.snapshot()))
+                        cluster(deletion.repository()), repository, name, Origin.uidForDeletion(expired.snapshot()))
                 .delete(deletion.newest());
         if (result == ExpiredSnapshot.Result.TakenForAnother && expired.outcome() != Run.Result.FAILED) {
             objects.expire(
