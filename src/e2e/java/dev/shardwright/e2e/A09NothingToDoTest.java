@@ -32,6 +32,9 @@ class A09NothingToDoTest {
      */
     private static final Duration SHORTEST_WATCH = Duration.ofMinutes(5);
 
+    /** For the events of StatefulSets, pods and volume claims. */
+    private static final int EVENT_WATCHES = 3;
+
     @Test
     @DisplayName("A9 no-op, 2 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
     void twoMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
@@ -70,7 +73,7 @@ class A09NothingToDoTest {
         Requests eventLists = made.reads().where(r -> r.verb().equals("list")).events();
         assertThat(eventLists.size())
                 .as("lists of events after the end of a watch")
-                .isLessThanOrEqualTo(1 + (int) time.dividedBy(SHORTEST_WATCH));
+                .isLessThanOrEqualTo(EVENT_WATCHES * (1 + (int) time.dividedBy(SHORTEST_WATCH)));
         assertThat(made.reads().where(r -> !eventLists.all().contains(r)).all())
                 .as("uncached reads")
                 .isEmpty();
