@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.backup;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -23,6 +21,8 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -58,7 +58,8 @@ record EarlierSnapshot(
 
         boolean isPutBack = found.isPresent() || Origin.isUnknown(resource);
         found.ifPresent(info -> {
-            Map<String, String> annotations = new HashMap<>(Origin.annotation(resource, info.metadata().get(SnapshotMetadata.UID)));
+            Map<String, String> annotations =
+                    new HashMap<>(Origin.annotation(resource, info.metadata().get(SnapshotMetadata.UID)));
             annotations.put(Origin.FOUND_BY, resource.getMetadata().getUid());
             run.annotate(annotations);
         });

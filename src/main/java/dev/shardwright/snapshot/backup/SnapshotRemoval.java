@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.backup;
 
-import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
@@ -9,6 +7,8 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.kubernetes.EventWriter;
+import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.reconcile.LastChange;
@@ -72,7 +72,8 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
     private void delete(Snapshot snapshot, String repository, DeletionRule rule) {
         String name = snapshot.getStatus().snapshot();
         Optional<SnapshotInfo> wanted = cluster.require(api -> api.snapshot(repository, name))
-                .filter(info -> Origin.uidForDeletion(snapshot).equals(info.metadata().get(SnapshotMetadata.UID)))
+                .filter(info ->
+                        Origin.uidForDeletion(snapshot).equals(info.metadata().get(SnapshotMetadata.UID)))
                 .filter(info -> rule == DeletionRule.Delete || info.state() == SnapshotInfo.State.IN_PROGRESS);
         if (wanted.isPresent()) {
             cluster.require(api -> api.deleteSnapshot(repository, name));
