@@ -205,6 +205,9 @@ final class Story extends ScheduleWorld {
     private static void putBack(Snapshot snapshot) {
         snapshot.getMetadata().getAnnotations().putAll(Origin.annotation(snapshot));
         snapshot.getMetadata().setUid(snapshot.getMetadata().getUid() + "-again");
+        snapshot.getMetadata()
+                .getAnnotations()
+                .put(Origin.FOUND_BY, snapshot.getMetadata().getUid());
     }
 
     /** Lets random Snapshots and Restores start or finish. */
