@@ -200,6 +200,12 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         if (!isUsable(registered)) {
             throw new WaitingException(SnapshotReason.NotRegistered, wanted.difference(registered));
         }
+        Optional<String> read = new ReadCheck(
+                        cluster,
+                        Registration.of(wanted.name(), registered.get()),
+                        run.resource().getSpec().external() != null)
+                .read(report().readSnapshot());
+        // After the last request, because a node can join meanwhile.
         Set<String> missing = new TreeSet<>(members());
         missing.removeAll(nodes);
         if (nodes.isEmpty() || !missing.isEmpty()) {
@@ -209,11 +215,6 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             ? "no node has verified the repository yet"
                             : "these nodes have not verified the repository yet: " + String.join(", ", missing));
         }
-        Optional<String> read = new ReadCheck(
-                        cluster,
-                        Registration.of(wanted.name(), registered.get()),
-                        run.resource().getSpec().external() != null)
-                .read(report().readSnapshot());
         memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes)));
         run.write(report().verified(start, nodes.size(), registered.get(), own(registered.get()), read));
     }
