@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.guarantee;
 
+import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.simulation.Convergence;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.kubernetes.StorageClass;
@@ -66,6 +67,8 @@ final class NoSilentWait implements Guarantee {
                 .forEach(pod ->
                         state.add(pod.getMetadata().getUid() + pod.getSpec().getNodeName()));
         world.store().list(PersistentVolumeClaim.class).forEach(claim -> state.add(StorageClass.capacity(claim)));
+        // Kubernetes accepts a size that it has refused, because an administrator has changed the StorageClass.
+        world.store().list(PersistentVolumeClaim.class).forEach(claim -> state.add(VolumeClaims.requested(claim)));
         world.elasticsearch().routing().shards().forEach(shard -> shard.active()
                 .forEach(copy -> state.add(copy.node())));
         return state;

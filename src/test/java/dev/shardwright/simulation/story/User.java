@@ -1,5 +1,7 @@
 package dev.shardwright.simulation.story;
 
+import java.time.Duration;
+import java.time.Instant;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.OverridableRule;
@@ -54,6 +56,25 @@ public final class User {
             world.edit(new SpecEditor(spec).surge(1));
         }
         acceptSingleZone(world, rules);
+        keepLastNodeOfZone(world, nodes);
+    }
+
+    /** The user cannot lower the replicas of a system index, and after some time follows the other advice. */
+    private static void keepLastNodeOfZone(World world, List<NodePlan> nodes) {
+        Instant limit = world.clock().instant().minus(Duration.ofMinutes(20));
+        boolean waitsLong = world.resource()
+                .condition("Stalled", "True")
+                .filter(c -> Instant.parse(c.getLastTransitionTime()).isBefore(limit))
+                .isPresent();
+        ElasticClusterSpec spec = world.resource().live().getSpec();
+        nodes.stream()
+                .filter(node -> waitsLong && node.message().contains("keep a data node with the attributes of"))
+                .findFirst()
+                .ifPresent(node -> spec.pool(node.pool()).ifPresent(pool -> {
+                    int size = node.view().ordinal() + 1;
+                    world.trace().log("user", "keeps ", node.node());
+                    world.edit(new SpecEditor(spec).pool(pool, p -> SpecEditor.replicas(p, size)));
+                }));
     }
 
     /** If the nodes of a tier are all in one zone, a replica has no place. The user then accepts restarts without it. */
