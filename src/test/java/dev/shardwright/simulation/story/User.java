@@ -1,7 +1,5 @@
 package dev.shardwright.simulation.story;
 
-import java.time.Duration;
-import java.time.Instant;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.OverridableRule;
@@ -10,6 +8,8 @@ import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Routing;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
