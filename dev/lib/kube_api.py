@@ -7,6 +7,7 @@ import ssl
 import tempfile
 import time
 import zlib
+from typing import Any
 from urllib.parse import urlparse
 
 API = "/api/v1"
@@ -15,11 +16,11 @@ API = "/api/v1"
 class Server:
     """The address and the keys in a kubeconfig file."""
 
-    def __init__(self, kubeconfig):
+    def __init__(self, kubeconfig: str) -> None:
         with open(kubeconfig) as file:
             config = file.read()
 
-        def setting(name):
+        def setting(name: str) -> str:
             return re.search(name + r': "?([^",} ]+)', config).group(1)
 
         self.address = urlparse(setting("server")).netloc
@@ -35,10 +36,10 @@ class Server:
 class Api:
     """One connection; each thread has its own."""
 
-    def __init__(self, server):
+    def __init__(self, server: Server) -> None:
         self.connection = http.client.HTTPSConnection(server.address, context=server.tls, timeout=90)
 
-    def ask(self, method, path, body=None, expected=(200, 201)):
+    def ask(self, method: str, path: str, body: Any = None, expected: tuple[int, ...] = (200, 201)) -> Any:
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
         self.connection.request(method, path, body and json.dumps(body), {"Content-Type": kind, "User-Agent": "provisioner"})
         answer = self.connection.getresponse()
@@ -46,10 +47,10 @@ class Api:
             raise OSError(f"{method} {path}: {answer.status} {answer.read().decode()}")
         return answer
 
-    def get(self, path):
+    def get(self, path: str) -> Any:
         return json.load(self.ask("GET", path))
 
-    def event(self, claim, kind, reason, message):
+    def event(self, claim: dict, kind: str, reason: str, message: str) -> None:
         """Records an event of a claim. A repetition raises the count of the existing event."""
         metadata = claim["metadata"]
         name = f"{metadata['name']}.{zlib.crc32((metadata['uid'] + reason + message).encode()):x}"
@@ -67,34 +68,34 @@ class Api:
 class Backoff:
     """When to try a failed operation again: after 1 s, then after twice the last delay, up to a limit."""
 
-    def __init__(self, longest):
+    def __init__(self, longest: float) -> None:
         self.longest, self.failures = longest, {}
 
-    def remaining(self, key):
+    def remaining(self, key: Any) -> float:
         return max(0, self.failures.get(key, (0, 0))[1] - time.monotonic())
 
-    def failed(self, key):
+    def failed(self, key: Any) -> float:
         delay = min(self.longest, 2 * self.failures.get(key, (0.5, 0))[0])
         self.failures[key] = (delay, time.monotonic() + delay)
         return delay
 
 
-def now():
+def now() -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
 
 
-def reference(claim):
+def reference(claim: dict) -> dict:
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim",
             **{key: claim["metadata"][key] for key in ("namespace", "name", "uid", "resourceVersion")}}
 
 
-def follow(server, path, handle):
+def follow(server: Server, path: str, handle: Any) -> None:
     """Calls handle for each object, and again when one changes.
 
     Lists all objects again after a minute, after a failure, or after the number of seconds that handle returns.
     """
 
-    def handled(thing):
+    def handled(thing: dict) -> Any:
         try:
             return handle(api, thing)
         except (OSError, ValueError) as error:

@@ -1,6 +1,7 @@
 """Grows volumes, with the conditions and events of kubernetes-csi/external-resizer. Only numbers change: a directory has no size."""
 import re
 from decimal import Decimal
+from typing import Any
 
 from kube_api import API, Backoff, now
 
@@ -9,24 +10,24 @@ retries = Backoff(longest=30)
 refused_in_use = set()
 
 
-def size(quantity):
+def size(quantity: str) -> float:
     number, unit = re.fullmatch(r"([0-9.]+)([A-Za-z]*)", quantity).groups()
     power = " kMGTPE".index(unit[0].replace("K", "k")) if unit else 0
     return Decimal(number) * (1024 if unit.endswith("i") else 1000) ** power
 
 
-def grow(api, claim, driver, parameters):
+def grow(api: Any, claim: dict, driver: str, parameters: dict) -> Any:
     """Makes one attempt. Returns the seconds until the next one, if the volume has not grown."""
     metadata, volume, wanted = claim["metadata"], claim["spec"]["volumeName"], claim["spec"]["resources"]["requests"]["storage"]
     attempt, where = (metadata["uid"], wanted), f"{metadata['namespace']}/{metadata['name']}"
     if retries.remaining(attempt):
         return retries.remaining(attempt)
 
-    def report(state, conditions, **more):
+    def report(state: Any, conditions: Any, **more: Any) -> Any:
         status = {"allocatedResources": {"storage": wanted}, "allocatedResourceStatuses": state and {"storage": state}, "conditions": conditions, **more}
         api.ask("PATCH", f"{API}/namespaces/{metadata['namespace']}/persistentvolumeclaims/{metadata['name']}/status", {"status": status}).read()
 
-    def fail(state, code, description):
+    def fail(state: str, code: str, description: str) -> Any:
         error = f"rpc error: code = {code} desc = {description}"
         report(state, [resizing, condition(claim, "ControllerResizeError", message=f"failed to expand pvc with {error}")])
         api.event(claim, "Warning", "VolumeResizeFailed", f'resize volume "{volume}" by resizer "{driver}" failed: {error}')
@@ -54,13 +55,13 @@ def grow(api, claim, driver, parameters):
     return None
 
 
-def condition(claim, kind, **more):
+def condition(claim: dict, kind: str, **more: str) -> dict:
     """A condition that the claim already has keeps its time."""
     since = [c["lastTransitionTime"] for c in claim["status"].get("conditions", []) if c["type"] == kind]
     return {"type": kind, "status": "True", "lastTransitionTime": since[0] if since else now(), **more}
 
 
-def is_in_use(api, claim):
+def is_in_use(api: Any, claim: dict) -> bool:
     pods = api.get(f"{API}/namespaces/{claim['metadata']['namespace']}/pods")["items"]
     return any(volume.get("persistentVolumeClaim", {}).get("claimName") == claim["metadata"]["name"]
                for pod in pods if pod["status"].get("phase") not in ("Succeeded", "Failed")
