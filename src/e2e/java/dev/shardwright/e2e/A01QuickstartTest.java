@@ -2,6 +2,7 @@ package dev.shardwright.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.e2e.harness.AuditLog;
@@ -44,6 +45,9 @@ class A01QuickstartTest {
     /** The cluster can be green before Elasticsearch creates its security index, and yellow until that has a replica. */
     private static final int REPEATED_BUDGET_WRITES = 4;
 
+    /** Progress is written to the status at most every ten seconds, so the number of these writes measures the machine. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(9_500);
+
     private final List<Double> withOperator = new ArrayList<>();
     private final List<Double> byHand = new ArrayList<>();
     private final List<Integer> writes = new ArrayList<>();
@@ -76,7 +80,7 @@ class A01QuickstartTest {
         if (!writes.isEmpty()) {
             figures.record("quickstart-api-writes" + suffix, writes);
             assertThat(writes)
-                    .as("writes of the operator until green, without a second opening of the budgets")
+                    .as("writes of the operator until green, without periodic progress and a second opening of the budgets")
                     .allSatisfy(n -> assertThat(n).isLessThanOrEqualTo(MAX_WRITES));
         }
     }
@@ -122,9 +126,19 @@ class A01QuickstartTest {
             Console.print("  " + made + ", of these events: " + made.events().size());
             int repeated =
                     made.where(r -> r.resource().equals("poddisruptionbudgets")).size() - BUDGET_WRITES;
-            writes.add(made.size() - Math.clamp(repeated, 0, REPEATED_BUDGET_WRITES));
+            writes.add(made.size() - Math.clamp(repeated, 0, REPEATED_BUDGET_WRITES) - periodicProgress(made));
         }
         namespace.delete();
+    }
+
+    private static int periodicProgress(Requests made) {
+        List<Instant> times = made.where(r -> r.resource().equals("elasticclusters/status")).all().stream()
+                .map(Requests.Request::at)
+                .sorted()
+                .toList();
+        return (int) IntStream.range(1, times.size())
+                .filter(i -> times.get(i - 1).plus(PROGRESS_INTERVAL).isBefore(times.get(i)))
+                .count();
     }
 
     private void byHand(TestNamespaces namespaces) {

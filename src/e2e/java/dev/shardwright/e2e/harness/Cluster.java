@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.harness;
 
+import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
@@ -70,9 +71,10 @@ public final class Cluster {
     public Condition await(String type, String wanted, Duration atMost) {
         AtomicReference<Condition> found = new AtomicReference<>();
         Waiting.until(type + "=" + wanted + " of " + name, atMost, this::progress, () -> {
-            if (observed()) {
-                condition(type).filter(c -> wanted.equals(c.getStatus())).ifPresent(found::set);
-            }
+            currentStatus()
+                    .flatMap(s -> Conditions.find(s.conditions(), type))
+                    .filter(c -> wanted.equals(c.getStatus()))
+                    .ifPresent(found::set);
             return found.get() != null;
         });
         return found.get();
@@ -104,10 +106,10 @@ public final class Cluster {
     }
 
     public boolean isSettled() {
-        return isGreen()
-                && !is("Reconciling")
-                && !is("Stalled")
-                && plan().stream().allMatch(p -> p.intent() == Intent.Keep && p.blockedBy() == null);
+        return currentStatus()
+                .filter(s -> isGreen(s) && !isTrue(s, "Reconciling") && !isTrue(s, "Stalled"))
+                .filter(s -> s.plan().stream().allMatch(p -> p.intent() == Intent.Keep && p.blockedBy() == null))
+                .isPresent();
     }
 
     /** The plan for each node, from the status. */
@@ -127,15 +129,24 @@ public final class Cluster {
     }
 
     public boolean isGreen() {
-        return observed()
-                && is("Ready")
-                && status().filter(s -> "green".equals(s.health())).isPresent();
+        return currentStatus().filter(Cluster::isGreen).isPresent();
     }
 
-    private boolean observed() {
+    private static boolean isGreen(ElasticClusterStatus status) {
+        return isTrue(status, "Ready") && "green".equals(status.health());
+    }
+
+    private static boolean isTrue(ElasticClusterStatus status, String type) {
+        return Conditions.find(status.conditions(), type)
+                .filter(c -> "True".equals(c.getStatus()))
+                .isPresent();
+    }
+
+    /** The status, if it is that of the latest spec. A wait judges one answer: parts of several may never have held together. */
+    private Optional<ElasticClusterStatus> currentStatus() {
         ElasticCluster now = resource().get();
-        return now.getStatus() != null
-                && now.getMetadata().getGeneration().equals(now.getStatus().observedGeneration());
+        return Optional.ofNullable(now.getStatus())
+                .filter(s -> now.getMetadata().getGeneration().equals(s.observedGeneration()));
     }
 
     /** The cluster UUID in the status. */

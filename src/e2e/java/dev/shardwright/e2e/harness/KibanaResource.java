@@ -66,11 +66,7 @@ public final class KibanaResource {
 
     /** Waits until the operator has observed the latest spec, and all pods are up to date and ready. */
     public KibanaResource awaitReady() {
-        Waiting.until(
-                name + " ready",
-                START,
-                this::state,
-                () -> observed() && is("Ready", "True") && is("Reconciling", "False") && is("Stalled", "False"));
+        Waiting.until(name + " ready", START, this::state, this::isSettled);
         return this;
     }
 
@@ -90,9 +86,16 @@ public final class KibanaResource {
                 .isPresent();
     }
 
-    private boolean observed() {
+    /** Judges one answer: the conditions of several may never have held together. */
+    private boolean isSettled() {
         Kibana now = resources.get(Kibana.class, name);
-        return Objects.equals(now.getMetadata().getGeneration(), now.getStatus().observedGeneration());
+        return now.getStatus() != null
+                && Objects.equals(
+                        now.getMetadata().getGeneration(), now.getStatus().observedGeneration())
+                && now.getStatus().conditions().stream()
+                        .map(c -> c.getType() + "=" + c.getStatus())
+                        .toList()
+                        .containsAll(List.of("Ready=True", "Reconciling=False", "Stalled=False"));
     }
 
     /** A one-line summary of the conditions and pods. */
@@ -114,10 +117,12 @@ public final class KibanaResource {
                 .getItems();
     }
 
-    /** The restart count of each pod, by pod name. */
+    /** The restart count of each pod, by pod name. Kubernetes lists a deleted pod for a moment after it has ended. */
     public Map<String, Integer> incarnations() {
         Map<String, Integer> result = new TreeMap<>();
-        pods().forEach(pod -> result.put(Pods.name(pod), Pods.restarts(pod)));
+        pods().stream()
+                .filter(pod -> !Pods.hasEnded(pod))
+                .forEach(pod -> result.put(Pods.name(pod), Pods.restarts(pod)));
         return result;
     }
 

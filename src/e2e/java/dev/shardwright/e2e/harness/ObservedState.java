@@ -19,7 +19,7 @@ record ObservedState(Instant at, Map<String, PodState> pods, Optional<String> uu
     }
 
     /** A pod. Its incarnation changes when the pod is replaced or one of its containers restarts. */
-    record PodState(String pool, String incarnation, String version, boolean ready) {}
+    record PodState(String pool, String incarnation, String version, boolean ready, boolean leaving) {}
 
     /** A member of the cluster. */
     record NodeState(String version, Set<String> roles) {

@@ -25,6 +25,11 @@ public final class Pods {
                         && c.getState().getRunning() != null);
     }
 
+    /** Whether all of its containers have ended for ever. */
+    public static boolean hasEnded(Pod pod) {
+        return Stream.of("Failed", "Succeeded").anyMatch(phase -> phase.equals(pod.getStatus().getPhase()));
+    }
+
     public static String name(Pod pod) {
         return pod.getMetadata().getName();
     }

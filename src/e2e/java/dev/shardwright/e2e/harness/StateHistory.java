@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,13 +119,13 @@ public final class StateHistory {
         return incarnations;
     }
 
-    /** Asserts that at most {@code limit} of these pods were unready or missing at the same time. */
+    /** Asserts that at most {@code limit} of these pods were {@link Outages down} at the same time. */
     public StateHistory neverDown(int limit, Set<String> pods) {
-        for (ObservedState state : states) {
-            Set<String> down = new TreeSet<>(pods);
-            down.removeIf(name ->
-                    state.pods().containsKey(name) && state.pods().get(name).ready());
-            assertThat(down).as("pods down at " + state.at()).hasSizeLessThanOrEqualTo(limit);
+        Outages outages = new Outages(states, pods);
+        for (int i = 0; i < states.size(); i++) {
+            assertThat(outages.at(i))
+                    .as("pods down in the last of %s", states.subList(Math.max(0, i - 3), i + 1))
+                    .hasSizeLessThanOrEqualTo(limit);
         }
         return this;
     }

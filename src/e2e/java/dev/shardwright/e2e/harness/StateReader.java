@@ -44,7 +44,8 @@ final class StateReader {
                             pod.getMetadata().getLabels().get(Labels.POOL),
                             Pods.uid(pod) + " restarts=" + Pods.restarts(pod),
                             version(pod),
-                            Readiness.isPodReady(pod)));
+                            Readiness.isPodReady(pod),
+                            pod.isMarkedForDeletion()));
         }
         return new ObservedState(
                 Instant.now(), pods, cluster.status().map(ElasticClusterStatus::clusterUUID), elasticsearch());

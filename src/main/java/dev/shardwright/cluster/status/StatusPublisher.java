@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
@@ -67,15 +68,20 @@ public final class StatusPublisher {
                 status.autoscaling().stream()
                         .map(pool -> Arrays.<Object>asList(pool.pool(), pool.replicas(), pool.storage()))
                         .toList(),
-                status.conditions().stream()
-                        .map(c -> Arrays.asList(
-                                c.getType(),
-                                c.getStatus(),
-                                c.getReason(),
-                                ConditionType.Stalled.name().equals(c.getType()) && !ConditionReason.PodsPending.isOf(c)
-                                        ? c.getMessage()
-                                        : null))
-                        .toList());
+                status.conditions().stream().map(StatusPublisher::significantOf).toList());
+    }
+
+    /** Every new pod is pending for a moment, so the beginning and the end of that wait are small changes. */
+    private static List<String> significantOf(Condition condition) {
+        if (ConditionReason.PodsPending.isOf(condition) || ConditionReason.NoActionNeeded.isOf(condition)) {
+            return Arrays.asList(condition.getType(), condition.getStatus());
+        }
+        boolean isStalled = ConditionType.Stalled.name().equals(condition.getType());
+        return Arrays.asList(
+                condition.getType(),
+                condition.getStatus(),
+                condition.getReason(),
+                isStalled ? condition.getMessage() : null);
     }
 
     public void forget(ResourceID id) {

@@ -52,6 +52,18 @@ class StatusGateTest {
     }
 
     @Test
+    void podsThatArePendingForAMomentCauseNoWrite() {
+        var fine = status("0/5", condition("Stalled", "False", "NoActionNeeded"));
+        var pending = status("0/5", condition("Stalled", "False", "PodsPending"));
+        decide(Optional.empty(), fine, 0);
+        assertThat(decide(Optional.of(fine), pending, 1)).isInstanceOf(Decision.Later.class);
+        assertThat(decide(Optional.of(fine), pending, 10)).isEqualTo(new Decision.Write());
+        assertThat(decide(Optional.of(pending), fine, 11)).isInstanceOf(Decision.Later.class);
+        assertThat(decide(Optional.of(pending), status("0/5", condition("Stalled", "True", "NodesFailing")), 12))
+                .isEqualTo(new Decision.Write());
+    }
+
+    @Test
     void decidedSizesAreWrittenAtOnce() {
         var before = sized(2, "Steady");
         decide(Optional.empty(), before, 0);
@@ -130,6 +142,10 @@ class StatusGateTest {
     }
 
     private static ElasticClusterStatus status(String nodes, String ready, String reason) {
+        return status(nodes, condition("Ready", ready, reason));
+    }
+
+    private static ElasticClusterStatus status(String nodes, Condition condition) {
         return new ElasticClusterStatus(
                 1L,
                 "unknown",
@@ -141,7 +157,7 @@ class StatusGateTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(condition("Ready", ready, reason)));
+                List.of(condition));
     }
 
     private static Condition condition(String type, String status, String reason) {
