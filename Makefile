@@ -36,9 +36,10 @@ test-tools:
 	@dev/require-test-tools
 
 .PHONY: lint
-lint: ## Runs shellcheck, checks the format, and compiles with Error Prone, where any warning is an error
+lint: ## Runs shellcheck, ruff and mypy, checks the format, and compiles with Error Prone, where any warning is an error
 	@dev/require-jdk
 	@dev/lint-shell
+	@dev/lint-python
 	@$(MVN) -Plint spotless:check test-compile
 
 .PHONY: check

@@ -11,6 +11,7 @@ from typing import Any
 from urllib.parse import urlparse
 
 API = "/api/v1"
+Json = dict[str, Any]
 
 
 class Server:
@@ -21,7 +22,10 @@ class Server:
             config = file.read()
 
         def setting(name: str) -> str:
-            return re.search(name + r': "?([^",} ]+)', config).group(1)
+            found = re.search(name + r': "?([^",} ]+)', config)
+            if not found:
+                raise ValueError(f"{kubeconfig} has no {name}")
+            return found.group(1)
 
         self.address = urlparse(setting("server")).netloc
         with tempfile.NamedTemporaryFile() as pem:
@@ -50,7 +54,7 @@ class Api:
     def get(self, path: str) -> Any:
         return json.load(self.ask("GET", path))
 
-    def event(self, claim: dict, kind: str, reason: str, message: str) -> None:
+    def event(self, claim: Json, kind: str, reason: str, message: str) -> None:
         """Records an event of a claim. A repetition raises the count of the existing event."""
         metadata = claim["metadata"]
         name = f"{metadata['name']}.{zlib.crc32((metadata['uid'] + reason + message).encode()):x}"
@@ -69,7 +73,8 @@ class Backoff:
     """When to try a failed operation again: after 1 s, then after twice the last delay, up to a limit."""
 
     def __init__(self, longest: float) -> None:
-        self.longest, self.failures = longest, {}
+        self.longest = longest
+        self.failures: dict[Any, tuple[float, float]] = {}
 
     def remaining(self, key: Any) -> float:
         return max(0, self.failures.get(key, (0, 0))[1] - time.monotonic())
@@ -84,7 +89,7 @@ def now() -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
 
 
-def reference(claim: dict) -> dict:
+def reference(claim: Json) -> Json:
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim",
             **{key: claim["metadata"][key] for key in ("namespace", "name", "uid", "resourceVersion")}}
 
@@ -95,7 +100,7 @@ def follow(server: Server, path: str, handle: Any) -> None:
     Lists all objects again after a minute, after a failure, or after the number of seconds that handle returns.
     """
 
-    def handled(thing: dict) -> Any:
+    def handled(thing: Json) -> Any:
         try:
             return handle(api, thing)
         except (OSError, ValueError) as error:

@@ -3,20 +3,23 @@ import re
 from decimal import Decimal
 from typing import Any
 
-from kube_api import API, Backoff, now
+from kube_api import API, Backoff, Json, now
 
 retries = Backoff(longest=30)
 # The claims, by UID, whose last resize failed because a pod uses them.
-refused_in_use = set()
+refused_in_use: set[str] = set()
 
 
-def size(quantity: str) -> float:
-    number, unit = re.fullmatch(r"([0-9.]+)([A-Za-z]*)", quantity).groups()
+def size(quantity: str) -> Decimal:
+    parts = re.fullmatch(r"([0-9.]+)([A-Za-z]*)", quantity)
+    if not parts:
+        raise ValueError(f"{quantity} is not a size")
+    number, unit = parts.groups()
     power = " kMGTPE".index(unit[0].replace("K", "k")) if unit else 0
-    return Decimal(number) * (1024 if unit.endswith("i") else 1000) ** power
+    return Decimal(number) * Decimal(1024 if unit.endswith("i") else 1000) ** power
 
 
-def grow(api: Any, claim: dict, driver: str, parameters: dict) -> Any:
+def grow(api: Any, claim: Json, driver: str, parameters: Json) -> Any:
     """Makes one attempt. Returns the seconds until the next one, if the volume has not grown."""
     metadata, volume, wanted = claim["metadata"], claim["spec"]["volumeName"], claim["spec"]["resources"]["requests"]["storage"]
     attempt, where = (metadata["uid"], wanted), f"{metadata['namespace']}/{metadata['name']}"
@@ -55,13 +58,13 @@ def grow(api: Any, claim: dict, driver: str, parameters: dict) -> Any:
     return None
 
 
-def condition(claim: dict, kind: str, **more: str) -> dict:
+def condition(claim: Json, kind: str, **more: str) -> Json:
     """A condition that the claim already has keeps its time."""
     since = [c["lastTransitionTime"] for c in claim["status"].get("conditions", []) if c["type"] == kind]
     return {"type": kind, "status": "True", "lastTransitionTime": since[0] if since else now(), **more}
 
 
-def is_in_use(api: Any, claim: dict) -> bool:
+def is_in_use(api: Any, claim: Json) -> bool:
     pods = api.get(f"{API}/namespaces/{claim['metadata']['namespace']}/pods")["items"]
     return any(volume.get("persistentVolumeClaim", {}).get("claimName") == claim["metadata"]["name"]
                for pod in pods if pod["status"].get("phase") not in ("Succeeded", "Failed")

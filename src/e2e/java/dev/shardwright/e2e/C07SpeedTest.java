@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the overhead of a Restore: its checks, polling and status updates. */
 @EndToEnd
+@Tag("full")
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("C7 speed of a restore")
