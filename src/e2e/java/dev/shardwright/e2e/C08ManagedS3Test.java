@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two managed clusters share one bucket: one writes snapshots to it, and the other only reads them. */
@@ -57,8 +58,20 @@ class C08ManagedS3Test {
             + " second cluster that only reads, and rotated keys without a restart")
     void fromOneClusterToAnother(TestNamespaces namespaces, Operator operator) {
         TestNamespace namespace = namespaces.open("c8");
+        shareBucket(namespace, S3Server.deploy(namespace), operator);
+    }
+
+    @Test
+    @Tag("full")
+    @DisplayName("C8 managed clusters and S3: the same with MinIO")
+    void withMinio(TestNamespaces namespaces, Operator operator) {
+        TestNamespace namespace = namespaces.open("c8-minio");
+        shareBucket(namespace, S3Server.minio(namespace), operator);
+    }
+
+    private void shareBucket(TestNamespace namespace, S3Server server, Operator operator) {
         resources = new Resources(namespace);
-        s3 = S3Server.deploy(namespace).bucket(BUCKET);
+        s3 = server.bucket(BUCKET);
         namespace.apply(s3.keys().credentials(KEYS));
         KeystoreReload.allowed(operator.awaitReady(), namespace.client(), () -> {
             resources.apply("SnapshotRepository", WRITER, repository("mixed", false));
@@ -148,7 +161,7 @@ class C08ManagedS3Test {
         Map<String, String> readers = reading.incarnations();
         s3.rotate();
         assertThat(writing.elastic().refusal("POST", "/_snapshot/" + WRITER + "/_verify", null))
-                .contains("The AWS Access Key Id you provided does not exist in our records.");
+                .contains("Access Key Id you provided does not exist in our records.");
         String writerVerifiedAt = status(WRITER).verifiedAt();
         String readerVerifiedAt = status(READER).verifiedAt();
 

@@ -15,7 +15,9 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -28,21 +30,29 @@ final class S3Requests {
     private static final String ALGORITHM = "HmacSHA1";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /** MinIO needs two digits for the day. */
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US);
+
     private final TestNamespace namespace;
     private final String pod;
     private final int port;
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final String scheme;
+    private final HttpClient http;
 
-    S3Requests(TestNamespace namespace, String pod, int port) {
+    S3Requests(TestNamespace namespace, String pod, int port, Optional<S3Trust> tls) {
         this.namespace = namespace;
         this.pod = pod;
         this.port = port;
+        this.scheme = tls.isPresent() ? "https" : "http";
+        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        tls.map(S3Trust::context).ifPresent(client::sslContext);
+        this.http = client.build();
     }
 
     /** Sends a request without a body, and returns the response with any status. */
     HttpResponse<String> send(S3Keys keys, String method, String path, Map<String, String> query) {
-        String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
+        String date = DATE.format(ZonedDateTime.now(ZoneOffset.UTC));
         String arguments = query.entrySet().stream()
                 .map(e -> e.getKey() + "=" + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
@@ -53,7 +63,7 @@ final class S3Requests {
                 .withName(pod)
                 .portForward(port)) {
             HttpRequest request = HttpRequest.newBuilder(
-                            URI.create("http://localhost:" + forward.getLocalPort() + path + "?" + arguments))
+                            URI.create(scheme + "://localhost:" + forward.getLocalPort() + path + "?" + arguments))
                     .timeout(TIMEOUT)
                     .header("Date", date)
                     .header("Authorization", "AWS " + keys.access() + ":" + signature(keys, method, date, path))

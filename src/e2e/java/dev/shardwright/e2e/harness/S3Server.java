@@ -2,6 +2,7 @@ package dev.shardwright.e2e.harness;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -10,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Document;
@@ -23,21 +26,61 @@ public final class S3Server {
     private static final String KEY_ANNOTATION = "shardwright.dev/key";
 
     private final TestNamespace namespace;
+    private final String manifest;
     private final String image;
+    private final Optional<Certificates> tls;
     private final S3Requests requests;
-    private S3Keys keys = S3Keys.random();
+    private S3Keys keys;
 
-    private S3Server(TestNamespace namespace, String image) {
+    private S3Server(TestNamespace namespace, TestImage program, S3Keys keys, Optional<Certificates> tls) {
         this.namespace = namespace;
-        this.image = image;
-        this.requests = new S3Requests(namespace, POD, PORT);
+        this.manifest = program == TestImage.MINIO ? "parts/minio.yaml" : "parts/s3.yaml";
+        this.image = program.onNodes();
+        this.keys = keys;
+        this.tls = tls;
+        this.requests = new S3Requests(namespace, POD, PORT, tls.map(S3Trust::new));
     }
 
-    /** Deploys a server in the namespace and waits until it is ready. */
+    /** Deploys s3proxy in the namespace, or MinIO if E2E_S3_SERVER is minio, and waits until it is ready. */
     public static S3Server deploy(TestNamespace namespace) {
-        S3Server server = new S3Server(namespace, TestImage.S3PROXY.onNodes());
+        String name = Objects.requireNonNullElse(System.getenv("E2E_S3_SERVER"), "s3proxy");
+        return switch (name) {
+            case "minio" -> minio(namespace);
+            case "s3proxy" -> started(new S3Server(namespace, TestImage.S3PROXY, S3Keys.random(), Optional.empty()));
+            default -> throw new IllegalArgumentException("E2E_S3_SERVER is " + name + ": use s3proxy or minio");
+        };
+    }
+
+    /** Deploys MinIO, and waits until it is ready. Only for tests with the tag full, because its image is downloaded. */
+    public static S3Server minio(TestNamespace namespace) {
+        return started(new S3Server(namespace, TestImage.MINIO, S3Keys.random(), Optional.empty()));
+    }
+
+    /**
+     * The same with these keys, and with TLS on port 9000. Clusters reach it under a host name by {@link #reachedBy}, and not
+     * by {@link #endpoint}.
+     */
+    public static S3Server minio(TestNamespace namespace, S3Keys keys, String host) {
+        return started(
+                new S3Server(namespace, TestImage.MINIO, keys, Optional.of(Certificates.create(host, "localhost"))));
+    }
+
+    private static S3Server started(S3Server server) {
         server.start();
         return server;
+    }
+
+    /** A copy of a cluster of this namespace whose nodes find this server under its host name, and trust its certificate. */
+    public ClusterManifest reachedBy(ClusterManifest cluster, String host) {
+        String address = namespace
+                .client()
+                .services()
+                .inNamespace(namespace.name())
+                .withName("s3")
+                .require()
+                .getSpec()
+                .getClusterIP();
+        return new S3Trust(tls.orElseThrow()).giveTo(cluster, namespace, host, address);
     }
 
     /** The URL for pods of any namespace. It requires path-style access. */
@@ -120,8 +163,12 @@ public final class S3Server {
 
     private void apply(int replicas) {
         namespace.apply(Template.fill(
-                "parts/s3.yaml",
+                manifest,
                 Map.of(
+                        "SCHEME", tls.isPresent() ? "HTTPS" : "HTTP",
+                        "CERTIFICATES", Serialization.asJson(
+                                tls.map(c -> Map.of("public.crt", c.certificate(), "private.key", c.key()))
+                                        .orElse(Map.of())),
                         "IMAGE", image,
                         "ACCESS_KEY", keys.access(),
                         "SECRET_KEY", keys.secret(),

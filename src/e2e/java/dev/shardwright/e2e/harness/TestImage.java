@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Assumptions;
 /** The images of dev/images that only some tests need. */
 enum TestImage {
     S3PROXY("shardwright.dev/test/s3proxy:" + DevVersions.get("S3PROXY_VERSION")),
+    MINIO("shardwright.dev/test/minio:" + DevVersions.get("MINIO_VERSION")),
     OPENSEARCH("shardwright.dev/test/opensearch:" + DevVersions.get("OPENSEARCH_VERSION"));
 
     private final String reference;
@@ -16,7 +17,7 @@ enum TestImage {
     }
 
     /**
-     * The image reference for a pod: the value of E2E_S3PROXY_IMAGE or E2E_OPENSEARCH_IMAGE, or else the image that
+     * The image reference for a pod: the value of a variable such as E2E_S3PROXY_IMAGE, or else the image that
      * this method loads onto the nodes of a Kubernetes of dev/. Skips the test if neither is available.
      */
     String onNodes() {
