@@ -25,12 +25,13 @@ public final class ClusterDirectory {
      *
      * @param uid the UID of the ElasticCluster
      * @param clusterUuid the UUID of the Elasticsearch cluster; empty until it has formed
-     * @param members the names of the nodes that Elasticsearch lists
+     * @param members the names of the listed nodes that use repositories
      * @param changing which change of its nodes is in progress, for messages; empty if there is none
+     * @param identities which identities of repositories its nodes can use
      * @param target the address for requests
      */
     public record Entry(
-            String uid, Optional<String> clusterUuid, Set<String> members, Optional<String> changing, Target target) {}
+            String uid, Optional<String> clusterUuid, Set<String> members, Optional<String> changing, IdentitySupport identities, Target target) {}
 
     /** The data about a cluster; empty if it does not exist or was not reconciled yet. */
     public Optional<Entry> find(String namespace, String name) {

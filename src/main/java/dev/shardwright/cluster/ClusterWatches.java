@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -111,8 +112,9 @@ final class ClusterWatches {
                     new ClusterDirectory.Entry(
                             cluster.getMetadata().getUid(),
                             result.plan().bootstrap().uuid(),
-                            masterAndDataNodes(result.seen().elasticsearch()),
+                            nodesWithRepositories(result.seen().elasticsearch()),
                             changing(result.plan()),
+                            IdentitySupport.of(cluster, result.seen()),
                             target));
             monitor.watch(
                     id, target, reading.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode());
@@ -134,11 +136,15 @@ final class ClusterWatches {
                 credentials.pinnedCertificate());
     }
 
-    /** The nodes that store the cluster state or shards. A repository must work on all of them. */
-    private static Set<String> masterAndDataNodes(ElasticsearchFacts facts) {
+    /** Elasticsearch verifies a repository on the nodes that hold shards or can be elected. Others do not load it. */
+    static boolean usesRepositories(Collection<String> roles) {
+        return Roles.holdShards(roles) || (roles.contains("master") && !roles.contains("voting_only"));
+    }
+
+    private static Set<String> nodesWithRepositories(ElasticsearchFacts facts) {
         return facts.known().stream()
                 .flatMap(known -> known.nodes().stream())
-                .filter(node -> node.roles().contains("master") || Roles.holdShards(node.roles()))
+                .filter(node -> usesRepositories(node.roles()))
                 .map(ElasticsearchFacts.Node::name)
                 .collect(Collectors.toSet());
     }

@@ -30,6 +30,7 @@ import dev.shardwright.cluster.observation.WatchedExternalState;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.RepositoryKeys;
@@ -210,12 +211,12 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         forgetEarlier(cluster);
         try {
             Instant now = clock.instant();
-            ElasticCluster asked = WebIdentity.addTo(cluster, repositories(cluster));
-            Observation seen = observer.observe(asked);
-            if (labels.restore(asked, seen)) {
+            Observation seen = observer.observe(cluster);
+            if (labels.restore(cluster, seen)) {
                 return requeueSoon();
             }
-            ReconcileResult result = reconciliation.run(asked, seen, now);
+            NodeIdentities identities = NodeIdentities.of(repositories(cluster), IdentitySupport.of(cluster, seen));
+            ReconcileResult result = reconciliation.run(cluster, identities, seen, now);
             Optional<Duration> reading = watches.follow(cluster, result);
             return isGone(cluster, context) ? requeueSoon() : report(cluster, result, reading, context);
         } finally {
@@ -260,6 +261,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
+        IdentitySupport support = IdentitySupport.of(cluster, seen);
         return credentialsManagers
                 .computeIfAbsent(ResourceID.fromResource(cluster), id -> new CredentialsManager())
                 .reconcile(
@@ -268,8 +270,10 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
                         named,
                         RepositoryKeys.of(
                                         repositories(cluster),
+                                        repository -> support.allowsKeys(repository, seen.versions()),
                                         named,
                                         caches.own(Secret.class, cluster, Names.secureSettings(name)))
+                                .keeping(AzureClients.in(seen.statefulSets()))
                                 .orIndices(!lifecycles.of(cluster).isEmpty()),
                         kibanas.of(cluster),
                         seen.versions(),

@@ -46,10 +46,15 @@ public final class Reconciliation {
     }
 
     public ReconcileResult run(ElasticCluster asked, Observation found, Instant now) {
-        ElasticCluster sized = AutoscaledSizes.applyTo(asked, found);
+        return run(asked, new NodeIdentities(List.of()), found, now);
+    }
+
+    /** The same for a cluster whose repositories may give identities to its pods. */
+    ReconcileResult run(ElasticCluster asked, NodeIdentities identities, Observation found, Instant now) {
+        ElasticCluster sized = AutoscaledSizes.applyTo(identities.addTo(asked), found);
         Credentials credentials = credentialsSource.reconcile(sized, found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
-        ElasticCluster cluster = QuantityNotation.normalize(sized, seen);
+        ElasticCluster cluster = identities.withRegion(QuantityNotation.normalize(sized, seen), seen);
         Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
         List<ApplyFailure> failures = executor.act(cluster, seen, plan, credentials);
         List<AutoscalingStatus> sizes = Autoscaler.decide(cluster, seen, plan, now);

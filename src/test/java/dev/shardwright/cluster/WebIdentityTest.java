@@ -29,7 +29,7 @@ class WebIdentityTest {
 
     @Test
     void tokenIsWhereThePluginLooksForIt() {
-        PodTemplateSpec template = template(WebIdentity.addTo(
+        PodTemplateSpec template = template(addTo(
                 Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}"))));
 
         Container elasticsearch = elasticsearch(template);
@@ -52,16 +52,6 @@ class WebIdentityTest {
         assertThat(token.getPath()).isEqualTo("aws-web-identity-token-file");
     }
 
-    /** The webhook of EKS sets it from the annotation of the service account. */
-    @Test
-    void roleArnIsOptional() {
-        PodTemplateSpec template =
-                template(WebIdentity.addTo(Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity}"))));
-        assertThat(variables(elasticsearch(template)))
-                .doesNotContainKey("AWS_ROLE_ARN")
-                .containsKey("AWS_WEB_IDENTITY_TOKEN_FILE");
-    }
-
     /** A second repository with another role changes no pod. */
     @Test
     void podsHaveTheRoleOfTheFirstRepository() {
@@ -69,8 +59,8 @@ class WebIdentityTest {
                 repository("keys", "{type: Static, secretName: keys}"),
                 repository("first", "{type: WebIdentity, roleArn: '" + ROLE + "'}"),
                 repository("second", "{type: WebIdentity, roleArn: 'arn:aws:iam::1:role/other'}"));
-        assertThat(WebIdentity.identitySource(both)).contains(both.get(1));
-        assertThat(variables(elasticsearch(template(WebIdentity.addTo(Fixtures.cluster(), both)))))
+        assertThat(new NodeIdentities(both).awsSource()).contains(both.get(1));
+        assertThat(variables(elasticsearch(template(addTo(Fixtures.cluster(), both)))))
                 .containsEntry("AWS_ROLE_ARN", ROLE);
     }
 
@@ -79,9 +69,9 @@ class WebIdentityTest {
     @ValueSource(strings = {"{type: InstanceRole}", "{type: Static, secretName: keys}"})
     void otherCredentialsChangeNoPod(String credentials) {
         ElasticCluster cluster = Fixtures.cluster();
-        assertThat(WebIdentity.addTo(cluster, List.of(repository("s3", credentials))))
+        assertThat(addTo(cluster, List.of(repository("s3", credentials))))
                 .isSameAs(cluster);
-        assertThat(WebIdentity.addTo(cluster, List.of())).isSameAs(cluster);
+        assertThat(addTo(cluster, List.of())).isSameAs(cluster);
     }
 
     @Test
@@ -91,7 +81,7 @@ class WebIdentityTest {
                 "roles: [data, ingest], podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name:"
                         + " AWS_ROLE_SESSION_NAME, value: mine}, {name: A, value: b}]}]}}"));
         ElasticCluster with =
-                WebIdentity.addTo(cluster, List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}")));
+                addTo(cluster, List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}")));
         NodePool data = with.getSpec().nodePools().stream()
                 .filter(p -> !p.podTemplate().isEmpty() && p.holdsShards())
                 .findFirst()
@@ -105,7 +95,7 @@ class WebIdentityTest {
     /** The digest is the name of a revision. If another release merges in another way, all pods restart. */
     @Test
     void mergedPodTemplateHasTheSameDigestInEveryRelease() {
-        ElasticCluster cluster = WebIdentity.addTo(
+        ElasticCluster cluster = addTo(
                 Fixtures.clusterOfPool("""
                         podTemplate:
                           metadata: {labels: {team: search}}
@@ -122,6 +112,10 @@ class WebIdentityTest {
         assertThat(PodInputs.of(cluster, cluster.getSpec().nodePools().getFirst(), OptionalInt.empty())
                         .revision())
                 .isEqualTo("5b4ce3469a");
+    }
+
+    private static ElasticCluster addTo(ElasticCluster cluster, List<SnapshotRepository> repositories) {
+        return new NodeIdentities(repositories).addTo(cluster);
     }
 
     private static PodTemplateSpec template(ElasticCluster cluster) {

@@ -18,11 +18,16 @@ import io.fabric8.generator.annotation.ValidationRule;
         value = "self.type != 'Static' || !has(self.roleArn)",
         message = "credentials.roleArn has no effect with type Static: remove it",
         fieldPath = ".roleArn")
+@ValidationRule(
+        value = "self.type != 'PodIdentity' || !has(self.roleArn)",
+        message = "credentials.roleArn has no effect with type PodIdentity, whose association names the role: remove it",
+        fieldPath = ".roleArn")
 public record S3Credentials(
         @Default("InstanceRole")
         @JsonPropertyDescription(
                 "Static: access keys from a Secret. WebIdentity: the token of the service account, exchanged for"
-                        + " the role in roleArn (IRSA). InstanceRole (default): the role of the host or of the"
+                        + " the role in roleArn (IRSA); from Elasticsearch 8.0. PodIdentity: the role that EKS Pod"
+                        + " Identity associates with the service account; from 9.6. InstanceRole (default): the role of the host or of the"
                         + " managed service.")
         Type type,
 
@@ -34,7 +39,8 @@ public record S3Credentials(
 
         @Size(min = 1, max = 500)
         @JsonPropertyDescription("IAM role. With WebIdentity: the role of the pods, which is the same for all"
-                + " repositories of an ElasticCluster. For an Amazon service: the role that the service uses for"
+                + " repositories of an ElasticCluster; default: the role in the annotation eks.amazonaws.com/role-arn"
+                + " of their service account. For an Amazon service: the role that the service uses for"
                 + " S3 (setting role_arn).")
         String roleArn) {
 
@@ -47,6 +53,8 @@ public record S3Credentials(
         /** The token of a service account. */
         WebIdentity,
         /** The role of the machine. */
-        InstanceRole
+        InstanceRole,
+        /** The role that EKS associates with a service account. */
+        PodIdentity
     }
 }

@@ -114,12 +114,6 @@ public record SnapshotRepositorySpec(
         this(clusterRef, external, name, s3, fs, null, null, readOnly, settings, allowSecondWriter, deletionPolicy);
     }
 
-    /** A repository for the same storage location, which another cluster only reads. */
-    public SnapshotRepositorySpec readBy(ClusterRef cluster) {
-        return new SnapshotRepositorySpec(
-                cluster, null, null, s3, fs, gcs, azure, true, settings, false, RepositoryDeletion.Retain);
-    }
-
     /** What happens to the registration in Elasticsearch when the resource is deleted. Snapshots are always kept. */
     public enum RepositoryDeletion {
         /** It stays registered. */
@@ -164,6 +158,10 @@ public record SnapshotRepositorySpec(
             String credentialsSecretName) {}
 
     /** A container of Azure Blob Storage. */
+    @ValidationRule(
+            value = "!has(self.identity) || has(self.credentialsSecretName)",
+            message = "azure.credentialsSecretName must be set with identity: a Secret with the key account",
+            fieldPath = ".credentialsSecretName")
     public record AzureLocation(
             @Required
             @Size(min = 3, max = 63)
@@ -195,6 +193,39 @@ public record SnapshotRepositorySpec(
             @JsonPropertyDescription(
                     "Secret with the key account (the name of the storage account), and either key (its"
                             + " access key) or sas_token. For an ElasticCluster, the operator adds them to the keystore of every"
-                            + " node. For an external cluster, its administrator must add them.")
-            String credentialsSecretName) {}
+                            + " node. For an external cluster, its administrator must add them. With identity, only"
+                            + " account is needed and used.")
+            String credentialsSecretName,
+
+            @JsonPropertyDescription("The nodes use an identity of Microsoft Entra, and no key. From Elasticsearch 8.16."
+                    + " Default: they use key or sas_token.")
+            AzureIdentity identity) {}
+
+    /** How nodes authenticate to Azure without a key. */
+    @ValidationRule(
+            value = "self.type == 'WorkloadIdentity' ? has(self.clientId) && has(self.tenantId)"
+                    + " : !has(self.clientId) && !has(self.tenantId)",
+            message = "identity.clientId and identity.tenantId must be set with type WorkloadIdentity, and only with it")
+    public record AzureIdentity(
+            @Required
+            @JsonPropertyDescription("WorkloadIdentity: the token of the service account, exchanged for the identity in"
+                    + " clientId. ManagedIdentity: the identity of the host, or one that a podTemplate gives to the pods.")
+            Type type,
+
+            @Size(min = 1, max = 100)
+            @JsonPropertyDescription("Client ID of the identity, which is the same for all repositories of an"
+                    + " ElasticCluster. It needs a federated credential for the service account of the pods.")
+            String clientId,
+
+            @Size(min = 1, max = 100) @JsonPropertyDescription("ID of the tenant of the identity.")
+            String tenantId) {
+
+        /** Whose identity the nodes have. */
+        public enum Type {
+            /** That of a service account. */
+            WorkloadIdentity,
+            /** That of the machine. */
+            ManagedIdentity
+        }
+    }
 }

@@ -63,6 +63,11 @@ public final class PodFiles {
         return (ElasticsearchYml.of(cluster, pool).getBytes(StandardCharsets.UTF_8).length + 1023) / 1024;
     }
 
+    /** The elasticsearch.yml of the nodes from a template; empty if it does not contain the files. */
+    static Optional<String> settings(PodTemplateSpec template) {
+        return Optional.ofNullable(template.getMetadata().getAnnotations()).map(a -> a.get(Labels.FILE + SETTINGS));
+    }
+
     /** The Elasticsearch roles of the nodes from a template; none if it does not contain the files. */
     public static List<String> roles(PodTemplateSpec template) {
         return roles(template.getMetadata().getAnnotations(), Labels.FILE + SETTINGS);

@@ -57,7 +57,7 @@ public record Revision(String hash, PodTemplateSpec template) {
         if (OperatorUsers.isNeeded(cluster, pool)) {
             template = OperatorUsers.addTo(template);
         }
-        return StopHook.addTo(template);
+        return StopHook.addTo(WebIdentityPod.leaveRoleToWebhook(template));
     }
 
     /** The digests of the revisions for the spec and this generation of secure settings, by pool. */

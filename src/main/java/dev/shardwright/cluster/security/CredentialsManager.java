@@ -63,7 +63,7 @@ public final class CredentialsManager {
                 cluster,
                 existing.apply(Names.secureSettings(name)),
                 userSecrets,
-                repositories.keystore(),
+                repositories,
                 running,
                 reload,
                 now);

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
+import dev.shardwright.elasticsearch.repository.RepositoryType;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.kubernetes.NamedSecrets;
 import dev.shardwright.kubernetes.Unreadable;
@@ -9,8 +10,10 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The keystore entries for the repositories of a cluster: the credentials from their Secrets. If the data of a Secret is not
@@ -27,12 +30,15 @@ public final class RepositoryKeys {
     /**
      * The entries for these repositories.
      *
-     * @param repositories the repositories of one cluster
+     * @param repositories the repositories of one cluster, by priority. If several have the same client, the first one
+     *     with credentials decides
+     * @param isSupported whether all nodes can start with the entries of a repository
      * @param secrets the Secrets in their specs
      * @param stored the current entries from which the keystore is created
      */
     public static RepositoryNeeds of(
             List<SnapshotRepository> repositories,
+            Predicate<SnapshotRepository> isSupported,
             Function<String, Optional<Secret>> secrets,
             Optional<Secret> stored) {
         Map<String, String> before =
@@ -49,16 +55,15 @@ public final class RepositoryKeys {
                 continue;
             }
             credentials(repository).ifPresent(credentials -> {
-                Optional<Secret> secret =
-                        secrets.apply(credentials.secretName()).filter(s -> !NamedSecrets.isMadeByOperator(s));
-                boolean usable = secret.filter(s -> RepositoryTypes.of(repository.getSpec())
-                                .problem(NamedSecrets.text(s))
-                                .isEmpty())
-                        .isPresent();
-                for (String key : credentials.keys()) {
+                RepositoryType type = RepositoryTypes.of(repository.getSpec());
+                Optional<Secret> secret = secrets.apply(credentials.secretName())
+                        .filter(s -> !NamedSecrets.isMadeByOperator(s) && isSupported.test(repository))
+                        .filter(s -> type.problem(repository.getSpec(), NamedSecrets.text(s))
+                                .isEmpty());
+                for (String key : secret.isPresent() ? credentials.keys() : type.credentialKeys()) {
                     String entry = credentials.prefix() + key;
-                    String value = usable ? secret.get().getData().get(key) : before.get(entry);
-                    if (value != null) {
+                    String value = secret.isPresent() ? secret.get().getData().get(key) : before.get(entry);
+                    if (value != null && !AzureKeys.conflicts(entry, entries.keySet())) {
                         entries.putIfAbsent(entry, value);
                     }
                 }
@@ -79,14 +84,25 @@ public final class RepositoryKeys {
      * @param any whether there is a repository or an IndexLifecycle. Only then the operator may change indices, and read
      *     documents to count them
      * @param keystore the keystore entries, encoded as in a Secret
+     * @param azureClients the Azure clients that have settings in the current pod templates
      */
-    public record RepositoryNeeds(boolean any, Map<String, String> keystore) {
+    public record RepositoryNeeds(boolean any, Map<String, String> keystore, Set<String> azureClients) {
         /** For a cluster without repositories. */
         public static final RepositoryNeeds NONE = new RepositoryNeeds(false, Map.of());
 
+        /** For a cluster whose pods have no settings of Azure clients. */
+        public RepositoryNeeds(boolean any, Map<String, String> keystore) {
+            this(any, keystore, Set.of());
+        }
+
+        /** The same for a cluster whose pods need the entries of these Azure clients to start. */
+        public RepositoryNeeds keeping(Set<String> clients) {
+            return new RepositoryNeeds(any, keystore, clients);
+        }
+
         /** The same for a cluster whose indices an IndexLifecycle may manage. */
         public RepositoryNeeds orIndices(boolean managed) {
-            return new RepositoryNeeds(any || managed, keystore);
+            return new RepositoryNeeds(any || managed, keystore, azureClients);
         }
 
         /** Without the entries, because this text may be written to a log. */

@@ -6,6 +6,7 @@ import dev.shardwright.api.SecretRef;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.resources.OwnedSettings;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -46,7 +48,7 @@ record SecureSettings(
     /**
      * Merges them in the order of the spec. If there is an error, the merged Secret does not change.
      *
-     * @param ofRepositories the entries that repositories need. If the spec has the same entry, the one in the spec is
+     * @param repositories the entries that repositories need. If the spec has the same entry, the one in the spec is
      *     used
      * @param running the versions with which nodes run or will be started, in addition to that in the spec
      * @param reload whether the operator may let running nodes reload changes
@@ -55,7 +57,7 @@ record SecureSettings(
             ElasticCluster cluster,
             Optional<Secret> stored,
             Function<String, Optional<Secret>> userSecrets,
-            Map<String, String> ofRepositories,
+            RepositoryNeeds repositories,
             Set<String> running,
             boolean reload,
             Instant now) {
@@ -93,9 +95,14 @@ record SecureSettings(
         }
         RepositoryPlugins plugins = new RepositoryPlugins(
                 cluster.getSpec(), running, before.map(Map::keySet).orElse(Set.of()));
-        plugins.offered(ofRepositories)
-                .forEach((key, value) ->
-                        merged.putIfAbsent(key, corrected(value, before.map(entries -> entries.get(key)))));
+        BiConsumer<String, String> offer = (key, value) -> {
+            if (!AzureKeys.conflicts(key, merged.keySet())) {
+                merged.putIfAbsent(key, corrected(value, before.map(entries -> entries.get(key))));
+            }
+        };
+        plugins.offered(repositories.keystore()).forEach(offer);
+        AzureKeys.kept(cluster, repositories.azureClients(), merged.keySet(), before.orElse(Map.of()))
+                .forEach(offer);
         boolean unchanged = !problems.isEmpty() || !missing.isEmpty();
         List<Problem> warnings = new ArrayList<>();
         for (String message : missing) {
@@ -109,6 +116,9 @@ record SecureSettings(
         }
         boolean none = stored.isEmpty() && merged.isEmpty();
         Optional<Map<String, String>> after = unchanged || none ? before : Optional.of(merged);
+        if (problems.isEmpty()) {
+            problems.addAll(AzureKeys.missingAccounts(cluster, after.map(Map::keySet).orElse(Set.of())));
+        }
         Version last = Version.of(stored);
         boolean same = after.equals(before) && last.content() > 0;
         boolean taken = reload

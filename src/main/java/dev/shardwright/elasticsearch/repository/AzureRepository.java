@@ -75,7 +75,17 @@ final class AzureRepository implements RepositoryType {
                         "azure.credentialsSecretName",
                         secret,
                         "azure.client." + client(repository) + ".",
-                        credentialKeys()));
+                        repository.getSpec().azure().identity() == null ? credentialKeys() : List.of("account")));
+    }
+
+    @Override
+    public Optional<String> problem(SnapshotRepositorySpec spec, Map<String, String> secret) {
+        if (spec.azure().identity() == null) {
+            return problem(secret);
+        }
+        return ClientCredentials.isSet(secret, "account")
+                ? Optional.empty()
+                : Optional.of("needs the key account: the name of the storage account");
     }
 
     @Override

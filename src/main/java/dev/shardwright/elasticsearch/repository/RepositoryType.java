@@ -59,4 +59,9 @@ public interface RepositoryType {
     default Optional<String> problem(Map<String, String> secret) {
         return Optional.empty();
     }
+
+    /** The same for the keys that a spec needs. */
+    default Optional<String> problem(SnapshotRepositorySpec spec, Map<String, String> secret) {
+        return problem(secret);
+    }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.kubernetes.NamedSecrets;
@@ -73,6 +74,11 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
     @Override
     public Optional<String> changing(SnapshotRepository repository) {
         return directory.find(repository).flatMap(ClusterDirectory.Entry::changing);
+    }
+
+    @Override
+    public Optional<IdentitySupport> identitySupport(SnapshotRepository repository) {
+        return directory.find(repository).map(ClusterDirectory.Entry::identities);
     }
 
     @Override

@@ -17,7 +17,14 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
     void check() {
         require(SnapshotReason.InvalidSpec, Registration.problem(repository));
         require(SnapshotReason.NameTaken, RepositoryConflicts.nameConflict(repository, references.all()));
-        require(SnapshotReason.RoleConflict, RoleConflict.of(repository, references.all()));
+        require(SnapshotReason.InvalidSpec, refusal(repository));
+        require(
+                SnapshotReason.RoleConflict,
+                RoleConflict.of(
+                        repository,
+                        references.all().stream()
+                                .filter(other -> refusal(other).isEmpty())
+                                .toList()));
         require(SnapshotReason.SecretMissing, missingCredentials());
         if (references.cluster(repository) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
             throw new FailedException(reason, message);
@@ -25,6 +32,10 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
         if (!Registration.of(repository).isOfOthers()) {
             Writer.of(repository, references::credentials).ifPresent(this::requireOnly);
         }
+    }
+
+    private Optional<String> refusal(SnapshotRepository any) {
+        return references.identitySupport(any).flatMap(support -> support.refusal(any));
     }
 
     /** The location of a repository that another client has registered is known only from the cluster. */
@@ -61,7 +72,7 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
                     + " used");
         }
         return RepositoryTypes.of(repository.getSpec())
-                .problem(NamedSecrets.text(secret.get()))
+                .problem(repository.getSpec(), NamedSecrets.text(secret.get()))
                 .map(why -> credentials.field() + ": Secret " + credentials.secretName() + " " + why);
     }
 

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Collection;
@@ -25,6 +26,9 @@ interface RepositoryReferences {
 
     /** Which nodes of that cluster will be restarted or removed, for messages; empty if there are none. */
     Optional<String> changing(SnapshotRepository repository);
+
+    /** Which identities the nodes of that cluster can use; empty if it is not known. */
+    Optional<IdentitySupport> identitySupport(SnapshotRepository repository);
 
     /** The Secret with the credentials, if it exists and was created by a user. */
     Optional<Secret> credentials(SnapshotRepository repository);

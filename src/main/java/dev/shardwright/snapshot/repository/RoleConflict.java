@@ -2,14 +2,14 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec.AzureIdentity;
 import dev.shardwright.cluster.ClusterResources;
-import dev.shardwright.cluster.WebIdentity;
+import dev.shardwright.cluster.NodeIdentities;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds repositories that need another IAM role than the pods of their cluster have. A pod can have only one role, so
+ * Finds repositories that need another IAM role or Azure identity than the pods of their cluster have. A pod has only one, so
  * access would be denied.
  */
 final class RoleConflict {
@@ -19,20 +19,39 @@ final class RoleConflict {
      * The message about the role that the pods have, and for which repository; empty if they have the required role.
      */
     static Optional<String> of(SnapshotRepository mine, Collection<SnapshotRepository> all) {
-        return WebIdentity.of(mine).map(S3Credentials::roleArn).flatMap(role -> identitySource(mine, all)
-                .flatMap(first -> message(mine, role, first)));
+        NodeIdentities pods = new NodeIdentities(ClusterResources.ranked(all.stream()
+                .filter(r -> RepositoryConflicts.isSameCluster(r, mine))
+                .toList()));
+        return NodeIdentities.aws(mine)
+                .flatMap(wanted -> pods.awsSource().flatMap(first -> aws(mine, wanted, first)))
+                .or(() -> NodeIdentities.azure(mine)
+                        .flatMap(wanted -> pods.azureSource().flatMap(first -> azure(mine, wanted, first))));
     }
 
-    private static Optional<SnapshotRepository> identitySource(
-            SnapshotRepository mine, Collection<SnapshotRepository> all) {
-        List<SnapshotRepository> here = all.stream()
-                .filter(r -> RepositoryConflicts.isSameCluster(r, mine))
-                .toList();
-        return WebIdentity.identitySource(ClusterResources.ranked(here));
+    private static Optional<String> azure(SnapshotRepository mine, AzureIdentity wanted, SnapshotRepository first) {
+        return NodeIdentities.azure(first)
+                .filter(taken -> !taken.equals(wanted))
+                .map(taken -> "azure.identity: the pods of " + RepositoryReport.cluster(mine) + " have the clientId "
+                        + taken.clientId() + " of the tenant " + taken.tenantId()
+                        + " because of the older SnapshotRepository " + first.getMetadata().getName()
+                        + ": all repositories of a cluster use the same identity. To fix: allow that identity to use"
+                        + " this container too and set azure.identity to it; or use a key");
+    }
+
+    private static Optional<String> aws(SnapshotRepository mine, S3Credentials wanted, SnapshotRepository first) {
+        S3Credentials.Type type = first.getSpec().s3().credentials().type();
+        if (type == wanted.type()) {
+            return Optional.ofNullable(wanted.roleArn()).flatMap(role -> message(mine, role, first));
+        }
+        return Optional.of("s3.credentials.type is " + wanted.type() + ", but the pods of "
+                + RepositoryReport.cluster(mine) + " use " + type + " because of the older SnapshotRepository "
+                + first.getMetadata().getName() + ": all repositories of a cluster use the same role. To fix: allow"
+                + " that role to use this bucket too and set s3.credentials.type: " + type
+                + "; or use access keys (s3.credentials.type: Static)");
     }
 
     private static Optional<String> message(SnapshotRepository mine, String role, SnapshotRepository first) {
-        Optional<String> taken = WebIdentity.of(first).map(S3Credentials::roleArn);
+        Optional<String> taken = NodeIdentities.aws(first).map(S3Credentials::roleArn);
         if (taken.filter(role::equals).isPresent()) {
             return Optional.empty();
         }

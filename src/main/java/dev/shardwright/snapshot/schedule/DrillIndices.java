@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  * @param prefix the prefix of the names
  */
 record DrillIndices(TargetCluster cluster, String repository, String snapshot, String prefix) {
-    private static final String BACKING = ".ds-";
+    /** The beginnings of the names of backing indices and of the indices of a failure store. */
+    private static final List<String> OF_STREAMS = List.of(".ds-", ".fs-");
 
     /** Characters that could be part of a pattern or change the meaning of a name. */
     private static final Pattern RISKY = Pattern.compile("[*?,<>/\\s\\\\\"|#]");
@@ -99,17 +100,17 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
                 .map(ShardRecovery::index)
                 .collect(Collectors.toSet());
         List<DataStreamInfo> whole = streams.stream()
-                .filter(s -> isDeletable(s.name()) && ours.containsAll(s.indices()))
+                .filter(s -> isDeletable(s.name()) && ours.containsAll(s.all()))
                 .toList();
         Set<String> inStreams =
-                streams.stream().flatMap(s -> s.indices().stream()).collect(Collectors.toSet());
+                streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         List<String> alone = ours.stream()
                 .filter(name -> !inStreams.contains(name) && isDeletable(name))
                 .sorted()
                 .toList();
         List<String> doubtful = new ArrayList<>(named);
         doubtful.removeAll(alone);
-        whole.forEach(s -> doubtful.removeAll(s.indices()));
+        whole.forEach(s -> doubtful.removeAll(s.all()));
         doubtful.removeIf(
                 name -> !ours.contains(name) && (others.contains(name) || !mayBeOurs(name, streams, content)));
         return new Found(alone, whole.stream().map(DataStreamInfo::name).toList(), doubtful);
@@ -137,7 +138,7 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
 
     private static boolean isIn(String stream, String index, List<DataStreamInfo> streams) {
         return streams.stream()
-                .anyMatch(s -> s.name().equals(stream) && s.indices().contains(index));
+                .anyMatch(s -> s.name().equals(stream) && s.all().contains(index));
     }
 
     /**
@@ -146,12 +147,14 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
      */
     private boolean isRenamed(String name, String original) {
         return name.equals(prefix + original)
-                || (name.startsWith(BACKING)
-                        && original.startsWith(BACKING)
-                        && bare(name).equals(prefix + bare(original)));
+                || name.equals(marker(original) + prefix + bare(original));
+    }
+
+    private static String marker(String name) {
+        return OF_STREAMS.stream().filter(name::startsWith).findFirst().orElse("");
     }
 
     private static String bare(String name) {
-        return name.startsWith(BACKING) ? name.substring(BACKING.length()) : name;
+        return name.substring(marker(name).length());
     }
 }

@@ -21,12 +21,16 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
     static final int KEPT = 3;
 
     static DrillRule of(ScheduleView view, RecordedTimes before, Optional<Cron> cron, Instant now) {
-        RecordedTimes times = view.drills().stream()
+        RecordedTimes handled = view.drills().stream()
                 .map(DrillRun::due)
                 .filter(due -> !due.isAfter(now))
                 .findFirst()
                 .map(before::handled)
                 .orElse(before);
+        Optional<TemporaryCluster.Unprepared> late =
+                TemporaryCluster.unprepared(view).filter(waiting -> !now.isBefore(waiting.until()));
+        RecordedTimes times = late.map(l -> handled.skipped(l.drill().name(), l.drill().due(), l.why()))
+                .orElse(handled);
         TemporaryCluster cluster = TemporaryCluster.of(view);
         Optional<Change> cleanup = cleanup(view);
         boolean isOpen = cluster.isOpen()
@@ -37,7 +41,8 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 .orElse(new DrillRule(times, Optional.empty()));
         return new DrillRule(
                 next.times(),
-                cluster.change()
+                late.<Change>map(l -> new Change.Delete(l.drill().restore(), l.why()))
+                        .or(cluster::change)
                         .or(() -> cleanup.filter(deletion -> !isRestoring(view)))
                         .or(next::change)
                         .or(() -> deleteLeftOver(view))

@@ -62,8 +62,11 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         Optional<Instant> nextRun = parsed.runs().filter(c -> !spec.suspend()).flatMap(c -> run.times()
                 .next(c, now));
         Optional<Instant> nextDrill = parsed.drills().flatMap(c -> drill.times().next(c, now));
+        Optional<Instant> drillEnds = TemporaryCluster.unprepared(view)
+                .map(TemporaryCluster.Unprepared::until)
+                .filter(now::isBefore);
         Optional<Instant> again = Stream.concat(
-                        Stream.of(nextRun, nextDrill, retention.flatMap(RetentionRule::nextExpiry))
+                        Stream.of(nextRun, nextDrill, drillEnds, retention.flatMap(RetentionRule::nextExpiry))
                                 .flatMap(Optional::stream),
                         delayed.stream().map(Failure::until))
                 .min(Comparator.naturalOrder());

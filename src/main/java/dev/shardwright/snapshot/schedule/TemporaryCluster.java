@@ -5,19 +5,22 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
-import dev.shardwright.api.snapshot.ClusterRef;
 import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.cluster.SameStorageAccess;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.PodTemplateResources;
 import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Plans the temporary cluster of a drill and its repository. They are needed while the Restore is in progress. The
@@ -33,6 +36,9 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
             + " docs/security.md)";
 
     private static final String POOL = "drill";
+
+    /** The time for the cluster to form, and for its repository to become ready. */
+    private static final Duration PREPARATION = Duration.ofHours(1);
 
     static TemporaryCluster of(ScheduleView view) {
         Optional<DrillRun> drill = view.drills().stream()
@@ -57,13 +63,35 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
             return Optional.of(new Change.Delete(drill.restore(), obstacle.get()));
         }
         if (cluster(view).isEmpty()) {
-            return Optional.of(
-                    new Change.Create(create(view.schedule(), view.cluster().orElseThrow(), drill.due())));
+            return Optional.of(new Change.Create(createCluster(view, drill.due())));
         }
         return repository(view).isEmpty()
-                ? Optional.of(new Change.Create(
-                        create(view.schedule(), view.repository().orElseThrow(), drill.due())))
+                ? Optional.of(new Change.Create(createRepository(view, drill.due())))
                 : Optional.empty();
+    }
+
+    /**
+     * A drill that waits for its repository.
+     *
+     * @param until when it is ended, because it would keep its cluster running and all later drills from starting
+     * @param why the message for the status
+     */
+    record Unprepared(DrillRun drill, Instant until, String why) {}
+
+    static Optional<Unprepared> unprepared(ScheduleView view) {
+        Optional<SnapshotRepository> repository = repository(view).filter(r -> DrillRun.isCreatedBy(view.schedule(), r));
+        Optional<Instant> created = repository.flatMap(r -> Timestamps.parse(r.getMetadata().getCreationTimestamp()));
+        Optional<String> blocker = repository.flatMap(RepositoryReadiness::blocker);
+        if (created.isEmpty() || blocker.isEmpty()) {
+            return Optional.empty();
+        }
+        return view.drills().stream()
+                .filter(d -> d.prefix().isEmpty() && d.isInProgress() && !d.hasStarted())
+                .findFirst()
+                .map(drill -> new Unprepared(
+                        drill,
+                        created.get().plus(PREPARATION),
+                        "the temporary cluster could not read the snapshots within an hour: " + blocker.get()));
     }
 
     private static Optional<Change> deletion(Optional<HasMetadata> object) {
@@ -126,24 +154,27 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
     }
 
     /** Creates the read-only repository with the same storage location. */
-    static SnapshotRepository create(SnapshotSchedule schedule, SnapshotRepository model, Instant due) {
-        String name = RunName.temporary(schedule.getMetadata().getName());
+    private static SnapshotRepository createRepository(ScheduleView view, Instant due) {
+        String name = RunName.temporary(view.name());
         SnapshotRepository repository = new SnapshotRepository();
-        repository.setMetadata(DrillRun.metadata(schedule, name, due));
-        repository.setSpec(model.getSpec().readBy(new ClusterRef(name)));
+        repository.setMetadata(DrillRun.metadata(view.schedule(), name, due));
+        repository.setSpec(TemporaryRepository.of(view).spec(name));
         return repository;
     }
 
     /** Creates the cluster. Its pool has the configuration of the first pool that holds shards, and its own size. */
-    static ElasticCluster create(SnapshotSchedule schedule, ElasticCluster model, Instant due) {
+    static ElasticCluster createCluster(ScheduleView view, Instant due) {
         ElasticCluster cluster = new ElasticCluster();
-        cluster.setMetadata(DrillRun.metadata(
-                schedule, RunName.temporary(schedule.getMetadata().getName()), due));
-        cluster.setSpec(spec(schedule.getSpec().drill().throwAwayCluster(), model.getSpec()));
+        cluster.setMetadata(DrillRun.metadata(view.schedule(), RunName.temporary(view.name()), due));
+        cluster.setSpec(spec(
+                view.schedule().getSpec().drill().throwAwayCluster(),
+                view.cluster().orElseThrow(),
+                TemporaryRepository.of(view).otherAzureClients()));
         return cluster;
     }
 
-    private static ElasticClusterSpec spec(ThrowAwayCluster wanted, ElasticClusterSpec model) {
+    private static ElasticClusterSpec spec(ThrowAwayCluster wanted, ElasticCluster original, Set<String> otherClients) {
+        ElasticClusterSpec model = original.getSpec();
         Optional<NodePool> data =
                 model.nodePools().stream().filter(NodePool::holdsShards).findFirst();
         NodePool pool = NodePoolBuilder.builder()
@@ -157,6 +188,6 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                         .map(PodTemplateResources::removedFrom)
                         .orElse(Map.of()))
                 .build();
-        return model.temporary(pool);
+        return SameStorageAccess.of(original, model.temporary(pool), otherClients);
     }
 }

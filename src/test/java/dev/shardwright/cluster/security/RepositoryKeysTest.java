@@ -46,7 +46,7 @@ class RepositoryKeysTest {
     }
 
     private Map<String, String> keystore(Optional<Secret> secret, Map<String, String> stored) {
-        return RepositoryKeys.of(List.of(azure), name -> secret, Optional.of(secret(stored)))
+        return RepositoryKeys.of(List.of(azure), any -> true, name -> secret, Optional.of(secret(stored)))
                 .keystore();
     }
 
@@ -65,6 +65,37 @@ class RepositoryKeysTest {
         assertThat(keystore(Optional.of(both), Map.of())).isEmpty();
         assertThat(keystore(Optional.of(both), stored)).isEqualTo(encoded("", stored));
         assertThat(keystore(Optional.empty(), stored)).isEqualTo(encoded("", stored));
+    }
+
+    @Test
+    void clientHasTheCredentialsOfOnlyOneRepository() {
+        SnapshotRepository second = repository("azure: {container: d, client: backups, credentialsSecretName: sas}");
+        Map<String, Secret> secrets =
+                Map.of("keys", secret(ACCOUNT), "sas", secret(Map.of("account", "b", "sas_token", "s")));
+        assertThat(RepositoryKeys.of(
+                                List.of(azure, second),
+                                any -> true,
+                                name -> Optional.of(secrets.get(name)),
+                                Optional.empty())
+                        .keystore())
+                .isEqualTo(encoded("azure.client.backups.", ACCOUNT));
+    }
+
+    @Test
+    void identityNeedsOnlyTheAccountAndKeepsTheKeyForNodesThatLackIt() {
+        List<SnapshotRepository> identity = List.of(
+                repository("azure: {container: c, credentialsSecretName: keys, identity: {type: ManagedIdentity}}"));
+        Map<String, String> account = Map.of("account", "a");
+        Optional<Secret> stored =
+                Optional.of(secret(Map.of("azure.client.backups.account", "a", "azure.client.backups.key", "k")));
+        for (Map<String, String> data : List.of(account, ACCOUNT)) {
+            assertThat(RepositoryKeys.of(identity, any -> true, name -> Optional.of(secret(data)), stored)
+                            .keystore())
+                    .isEqualTo(encoded("azure.client.backups.", account));
+            assertThat(RepositoryKeys.of(identity, any -> false, name -> Optional.of(secret(data)), stored)
+                            .keystore())
+                    .isEqualTo(encoded("azure.client.backups.", ACCOUNT));
+        }
     }
 
     @Test

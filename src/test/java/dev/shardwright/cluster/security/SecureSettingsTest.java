@@ -205,7 +205,7 @@ class SecureSettingsTest {
                 store.cluster,
                 Optional.empty(),
                 n -> Optional.ofNullable(store.users.get(n)),
-                Map.of(),
+                RepositoryKeys.RepositoryNeeds.NONE,
                 Set.of(),
                 false,
                 store.now);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.elasticsearch.FailureKind;
 import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -459,6 +460,7 @@ class RepositoryWorkflowTest {
         "flaw,     InvalidSpec",
         "namesake, NameTaken",
         "role,     RoleConflict",
+        "version,  InvalidSpec",
         "keys,     SecretMissing",
         "site,     ClusterNotFormed",
         "other,    SecondWriter"
@@ -477,6 +479,10 @@ class RepositoryWorkflowTest {
                         .s3(bucket(null, "a", null, theirs))
                         .age(60)
                         .build());
+            }
+            case "version" -> {
+                world.spec(repo("r").s3(bucket(null, null, null, role)));
+                world.identitySupport = Optional.of(new IdentitySupport("7.17.29", false));
             }
             case "keys" ->
                 world.spec(repo("r")

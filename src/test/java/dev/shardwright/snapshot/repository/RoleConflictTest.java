@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,8 +56,11 @@ class RoleConflictTest {
         "WebIdentity,  arn:2, Static,       arn:1, false",
         "InstanceRole, arn:2, WebIdentity,  arn:1, false",
         "Static,       arn:2, WebIdentity,  arn:1, false",
+        "PodIdentity,  ,      WebIdentity,  arn:1, true",
+        "WebIdentity,  ,      PodIdentity,  ,      true",
+        "PodIdentity,  ,      PodIdentity,  ,      false",
     })
-    void onlyDifferentWebIdentityRolesConflict(
+    void onlyDifferentRolesOfPodsConflict(
             S3Credentials.Type myType,
             String myRole,
             S3Credentials.Type olderType,
@@ -74,6 +79,23 @@ class RoleConflictTest {
                 identity("a", "arn:1").in(namespace).outside(outside).age(60).build();
         SnapshotRepository mine = identity("mine", "arn:2").build();
         assertThat(RoleConflict.of(mine, List.of(mine, older))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"one, false", "two, true"})
+    void podsHaveOneAzureIdentity(String clientId, boolean conflict) {
+        SnapshotRepository older = withAzureIdentity(repo("a").age(60).build(), "one");
+        SnapshotRepository mine = withAzureIdentity(repo("mine").build(), clientId);
+        assertThat(RoleConflict.of(older, List.of(mine, older))).isEmpty();
+        assertThat(RoleConflict.of(mine, List.of(mine, older)).isPresent()).isEqualTo(conflict);
+    }
+
+    private static SnapshotRepository withAzureIdentity(SnapshotRepository repository, String clientId) {
+        repository.setSpec(Serialization.unmarshal("""
+                clusterRef: {name: es}
+                azure: {container: c, identity: {type: WorkloadIdentity, clientId: %s, tenantId: t}}
+                """.formatted(clientId), SnapshotRepositorySpec.class));
+        return repository;
     }
 
     @Test

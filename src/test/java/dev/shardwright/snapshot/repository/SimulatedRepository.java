@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.elasticsearch.Authentication;
 import dev.shardwright.elasticsearch.BaseUrl;
 import dev.shardwright.elasticsearch.DataApi;
@@ -38,6 +39,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     /** The requeue delay after the last reconcile. */
     public Duration pause = Duration.ZERO;
 
+    Optional<IdentitySupport> identitySupport = Optional.empty();
     Optional<String> changing = Optional.empty();
     Optional<String> uuid = Optional.of(FakeElasticsearch.UUID);
     final List<SnapshotRepository> others = new ArrayList<>();
@@ -115,6 +117,11 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     @Override
     public Optional<String> changing(SnapshotRepository repository) {
         return changing;
+    }
+
+    @Override
+    public Optional<IdentitySupport> identitySupport(SnapshotRepository repository) {
+        return identitySupport;
     }
 
     @Override

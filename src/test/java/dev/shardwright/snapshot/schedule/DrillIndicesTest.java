@@ -56,6 +56,25 @@ class DrillIndicesTest {
     }
 
     @Test
+    void failureStoreAndShrunkIndexBelongToTheirDataStream() {
+        index("drill-shrink-web", "nightly-1-abc", "shrink-web");
+        index(".fs-drill-web-000001", "nightly-1-abc", ".fs-web-000001");
+        streams.add(new DataStreamInfo(
+                "drill-web", List.of("drill-shrink-web"), List.of(".fs-drill-web-000001"), false, false));
+        assertThat(left()).isEqualTo(new DrillIndices.Found(List.of(), List.of("drill-web"), List.of()));
+    }
+
+    @Test
+    void dataStreamWithAFailureStoreThatWasNotRestoredIsDoubtful() {
+        index(".ds-drill-web-000001", "nightly-1-abc", ".ds-web-000001");
+        index(".fs-drill-web-000002", null, null);
+        streams.add(new DataStreamInfo(
+                "drill-web", List.of(".ds-drill-web-000001"), List.of(".fs-drill-web-000002"), false, false));
+        assertThat(left().streams()).isEmpty();
+        assertThat(left().doubtful()).contains(".fs-drill-web-000002");
+    }
+
+    @Test
     void dataStreamWithANewBackingIndexIsDoubtful() {
         index(".ds-drill-web-000001", "nightly-1-abc", ".ds-web-000001");
         index(".ds-drill-web-000002", null, null);

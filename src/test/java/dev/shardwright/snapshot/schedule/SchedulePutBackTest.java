@@ -39,7 +39,7 @@ class SchedulePutBackTest {
     void clusterOfAnInterruptedDrillIsDeletedUnlessAUserHasKeptIt() {
         Scene scene = new Scene(Scene.THROW_AWAY);
         scene.good(OLD);
-        ElasticCluster left = TemporaryCluster.create(scene.schedule, scene.clusters.getFirst(), Scene.at(OLD));
+        ElasticCluster left = TemporaryCluster.createCluster(scene.view(), Scene.at(OLD));
         left.getMetadata().setOwnerReferences(List.of());
         scene.clusters.add(left);
         assertThat(change(scene, "2026-11-21T03:00:00Z")).isEqualTo("none");
