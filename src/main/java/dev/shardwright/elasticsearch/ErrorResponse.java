@@ -61,6 +61,11 @@ public record ErrorResponse(int status, String type, String reason, List<String>
         return status < 500 || type.equals("illegal_argument_exception");
     }
 
+    /** Whether the server does not have the request, for example because a module is missing. */
+    public boolean isUnknownRequest() {
+        return type.equals(UNKNOWN);
+    }
+
     /** The server does not support the request. */
     static ErrorResponse ofUnknown(RawError error) {
         return new ErrorResponse(error.status(), UNKNOWN, PlainText.of(error.reason()), List.of(), List.of());

@@ -77,6 +77,12 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
     }
 
     @Override
+    public Reply<Map<String, RepositoryInfo>> repositories() {
+        return client.ask(
+                Request.getMap("/_snapshot?master_timeout=3s", SnapshotJson.Repository.class, SnapshotJson.Repository::all));
+    }
+
+    @Override
     public Reply<Outcome<Done>> deleteRepository(String name) {
         Request<Done> request = Request.confirmed(Map.of("master_timeout", "3s", "timeout", "3s"), es -> es.snapshot()
                 .deleteRepository(delete -> delete.name(name))

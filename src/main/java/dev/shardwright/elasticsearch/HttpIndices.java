@@ -99,6 +99,21 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
                 .as(Kind.TABLE));
     }
 
+    /** The request replaces the whole lifecycle, so it repeats the other fields. */
+    @Override
+    public Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled) {
+        String lifecycles = METADATA + IDENTITY
+                + "metadata.data_stream.data_stream.*.indices,metadata.data_stream.data_stream.*.lifecycle";
+        String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
+        return client.ask(
+                        Request.get(lifecycles, IndexJson.DataStreams.class, all -> all.lifecycle(stream))
+                                .as(Kind.TABLE),
+                        stream)
+                .then(lifecycle -> lifecycle
+                        .map(fields -> askWhatMayBeUnknown(Request.put(path, fields.put("enabled", enabled)), stream))
+                        .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
+    }
+
     @Override
     public Reply<List<AliasInfo>> aliases() {
         return new AliasReader(client).read();
@@ -186,6 +201,18 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
                         routing -> part.stream()
                                 .map(routing.routingTable()::shardsOf)
                                 .toList()));
+    }
+
+    @Override
+    public Reply<List<IndexShards>> systemShardStates(List<String> indices) {
+        return client.ask(Request.get(
+                        "/_cluster/state/routing_table?master_timeout=3s&filter_path=routing_table",
+                        IndexJson.Routing.class,
+                        routing -> indices.stream()
+                                .filter(routing.routingTable().indices()::containsKey)
+                                .map(routing.routingTable()::shardsOf)
+                                .toList())
+                .as(Kind.TABLE));
     }
 
     @Override

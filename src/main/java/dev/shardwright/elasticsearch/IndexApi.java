@@ -32,6 +32,9 @@ public interface IndexApi {
     /** All data streams; none where the server does not support them. */
     Reply<List<DataStreamInfo>> dataStreams();
 
+    /** Enables or disables the lifecycle of a data stream, if it has one. Its retention and downsampling are kept. */
+    Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled);
+
     /** All aliases, also those of data streams and of hidden and closed indices. */
     Reply<List<AliasInfo>> aliases();
 
@@ -55,6 +58,9 @@ public interface IndexApi {
 
     /** All shard copies of each index, in the order of the names. Refused when an index does not exist. */
     Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices);
+
+    /** The same for system indices, some of which no request may name. Those that do not exist are left out. */
+    Reply<List<IndexShards>> systemShardStates(List<String> indices);
 
     /**
      * Changes settings of an index.
@@ -90,8 +96,8 @@ public interface IndexApi {
     Reply<ClusterFeatures> features();
 
     /**
-     * A random sample of the documents of an index; the same sample again while nothing is written. Documents without a
-     * source are left out.
+     * A random sample of the documents of an index; the same sample again while nothing is written, if the index has
+     * sequence numbers. Documents without a source are left out.
      *
      * @param size at most 10,000. Twenty documents must be smaller than 16 MiB
      */

@@ -4,6 +4,7 @@ import static dev.shardwright.elasticsearch.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
@@ -116,6 +117,17 @@ final class IndexJson {
         }
 
         record BackingIndex(String indexName) {}
+
+        /** The fields of the lifecycle of a data stream that a request can set; empty if it has none. */
+        Optional<ObjectNode> lifecycle(String stream) {
+            return metadata.dataStream
+                    .map(all -> all.dataStream.get(stream))
+                    .flatMap(Backing::lifecycle)
+                    .filter(JsonNode::isObject)
+                    .map(lifecycle -> lifecycle
+                            .<ObjectNode>deepCopy()
+                            .retain("data_retention", "downsampling", "downsampling_method", "frozen_after"));
+        }
 
         List<DataStreamInfo> list() {
             List<DataStreamInfo> list = new ArrayList<>();

@@ -9,7 +9,8 @@ import java.util.Set;
 /**
  * A restore to start.
  *
- * @param indices       names of the indices and data streams to restore; at least one
+ * @param indices       names of the indices and data streams to restore; none if only features or the global
+ *     state are restored
  * @param partial       whether shards that are missing in the snapshot become empty; otherwise the restore fails
  * @param renaming      how the names change; empty if they stay the same
  * @param aliases       whether the aliases of the indices are restored

@@ -27,6 +27,9 @@ public interface SnapshotApi {
     /** The registration of a repository; empty when there is none. */
     Reply<Optional<RepositoryInfo>> repository(String name);
 
+    /** All registrations, by name. */
+    Reply<Map<String, RepositoryInfo>> repositories();
+
     /** Removes the registration of a repository, if there is one. Its content stays. */
     Reply<Outcome<Done>> deleteRepository(String name);
 

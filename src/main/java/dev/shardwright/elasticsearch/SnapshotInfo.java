@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param shards        the numbers of shards; all are zero until the server has counted them
  * @param failures      the missing shards
  * @param metadata      the texts that were stored with it
+ * @param indicesByFeature the system indices of each feature, without those of its data streams
  */
 public record SnapshotInfo(
         String name,
@@ -37,7 +38,44 @@ public record SnapshotInfo(
         Optional<Instant> end,
         Shards shards,
         List<FailedShard> failures,
-        Map<String, String> metadata) {
+        Map<String, String> metadata,
+        Map<String, List<String>> indicesByFeature) {
+
+    /** A snapshot with the state of at most one feature. */
+    public SnapshotInfo(
+            String name,
+            String uuid,
+            State state,
+            String reason,
+            List<String> indices,
+            List<String> dataStreams,
+            List<String> featureStates,
+            List<String> featureIndices,
+            Optional<Boolean> globalState,
+            Optional<String> version,
+            Optional<Instant> start,
+            Optional<Instant> end,
+            Shards shards,
+            List<FailedShard> failures,
+            Map<String, String> metadata) {
+        this(
+                name,
+                uuid,
+                state,
+                reason,
+                indices,
+                dataStreams,
+                featureStates,
+                featureIndices,
+                globalState,
+                version,
+                start,
+                end,
+                shards,
+                failures,
+                metadata,
+                featureStates.isEmpty() ? Map.of() : Map.of(featureStates.getFirst(), featureIndices));
+    }
     public enum State {
         IN_PROGRESS,
         SUCCESS,

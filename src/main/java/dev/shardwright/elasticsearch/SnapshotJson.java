@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Answers about repositories and snapshots: the fields that are used, and their meaning. */
 final class SnapshotJson {
@@ -34,6 +35,10 @@ final class SnapshotJson {
                     repository.type,
                     repository.uuid,
                     repository.settings.map(Repository::flat).orElse(Map.of()));
+        }
+
+        static Map<String, RepositoryInfo> all(Map<String, Repository> repositories) {
+            return repositories.keySet().stream().collect(Collectors.toMap(name -> name, name -> info(repositories, name)));
         }
 
         /** The server nests keys with dots, also with flat_settings. */
@@ -114,7 +119,8 @@ final class SnapshotJson {
                                     failure.nodeId.map(JsonNode::textValue),
                                     PlainText.of(failure.reason)))
                             .toList(),
-                    metadata.map(SnapshotJson::texts).orElse(Map.of()));
+                    metadata.map(SnapshotJson::texts).orElse(Map.of()),
+                    features.stream().collect(Collectors.toMap(Feature::featureName, Feature::indices, (a, b) -> a)));
         }
     }
 

@@ -13,5 +13,8 @@ public final class SnapshotMetadata {
     /** When its indices were counted before it was started, as the record of the counts says. */
     public static final String COUNTED = Names.GROUP + "/counted";
 
+    /** The indices whose names do not show to which data stream they belong. */
+    public static final String MEMBERS = Names.GROUP + "/members";
+
     private SnapshotMetadata() {}
 }

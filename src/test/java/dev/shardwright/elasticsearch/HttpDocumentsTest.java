@@ -88,4 +88,24 @@ class HttpDocumentsTest extends OneDataServerTest {
                 .getFirst()
                 .hash();
     }
+
+    /** The answers are those of 9.5.3 for an index with index.disable_sequence_numbers. */
+    @Test
+    void anIndexWithoutSequenceNumbersIsSampledWithoutThem() {
+        server.answers(exchange -> {
+            boolean isRefused = server.sent().getLast().contains("_seq_no");
+            TestServer.send(
+                    exchange,
+                    isRefused ? 400 : 200,
+                    isRefused
+                            ? DetailAnswers.error("search_phase_execution_exception", "all shards failed", 400)
+                            : IndexAnswers.SAMPLE
+                                    .replace("\"_seq_no\":9000000000,", "")
+                                    .replace("\"_primary_term\":2,", ""));
+        });
+
+        assertThat(acceptedValue(api.sample("a", 3)))
+                .containsExactly(new Document(IndexAnswers.KEYS.getFirst(), Document.NO_SEQUENCE_NUMBER, 0, HASH));
+        assertThat(server.sent().get(1)).contains("\"random_score\":{}");
+    }
 }

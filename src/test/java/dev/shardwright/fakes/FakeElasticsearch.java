@@ -32,6 +32,7 @@ import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotProgress;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.verification.IndexOrigin;
+import dev.shardwright.snapshot.verification.Mount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -172,6 +173,11 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
+    public Reply<Map<String, RepositoryInfo>> repositories() {
+        return Reply.answer(Map.copyOf(repositories));
+    }
+
+    @Override
     public Reply<Outcome<Done>> deleteRepository(String name) {
         change("unregisters " + name);
         repositories.remove(name);
@@ -201,7 +207,7 @@ public class FakeElasticsearch implements DataApi {
             return refused(400, "illegal_argument_exception", "the [indices] parameter includes system indices");
         }
         Optional<String> gone =
-                wanted.indices().stream().filter(i -> !indices.containsKey(i)).findFirst();
+                withMembers(wanted.indices(), streams).stream().filter(i -> !indices.containsKey(i)).findFirst();
         if (gone.isPresent() && !wanted.ignoreUnavailable()) {
             return noIndex(gone.get());
         }
@@ -212,12 +218,18 @@ public class FakeElasticsearch implements DataApi {
 
     /** Takes a snapshot without a request. The indices are copied one after another. */
     public final void take(String name, NewSnapshot wanted) {
+        Set<String> named = withMembers(wanted.indices(), streams);
         List<FakeIndex> all = indices.values().stream()
-                .filter(i -> wanted.indices().contains(i.name) || (wanted.globalState() && i.system))
+                .filter(i -> named.contains(i.name) || isOf(wanted.featureStates(), wanted.globalState(), i))
                 .toList();
         FakeSnapshot snapshot = new FakeSnapshot(
                 name, wanted.metadata(), clock.instant(), clock.instant().plus(snapshotDuration));
         snapshot.outcome = outcome;
+        snapshot.globalState = wanted.globalState();
+        streams.stream()
+                .filter(s -> wanted.indices().contains(s.name())
+                        || (s.system() && all.stream().anyMatch(i -> s.all().contains(i.name))))
+                .forEach(snapshot.streams::add);
         snapshots.put(name, snapshot);
         for (int i = 0; i < all.size(); i++) {
             FakeIndex index = all.get(i);
@@ -228,6 +240,21 @@ public class FakeElasticsearch implements DataApi {
                 snapshot.indices.put(index.name, copy);
             });
         }
+    }
+
+    /** The names of indices, with the members in the place of each data stream. */
+    private static Set<String> withMembers(List<String> names, List<DataStreamInfo> streams) {
+        Set<String> all = new TreeSet<>(names);
+        for (DataStreamInfo stream : streams) {
+            if (all.remove(stream.name())) {
+                all.addAll(stream.all());
+            }
+        }
+        return all;
+    }
+
+    private static boolean isOf(List<String> features, boolean allByDefault, FakeIndex index) {
+        return index.system && (features.isEmpty() ? allByDefault : features.contains(index.feature));
     }
 
     @Override
@@ -268,11 +295,27 @@ public class FakeElasticsearch implements DataApi {
     public Reply<Outcome<Done>> startRestore(String repository, String name, NewRestore restore) {
         Map<String, FakeIndex> stored = snapshots.get(name).indices;
         Map<String, FakeIndex> restored = new TreeMap<>();
-        for (String index : restore.indices()) {
-            String target = restore.renaming()
-                    .map(r -> index.replaceAll(r.pattern(), r.replacement()))
-                    .orElse(index);
-            FakeIndex before = indices.get(target);
+        List<DataStreamInfo> storedStreams = snapshots.get(name).streams;
+        List<DataStreamInfo> named = storedStreams.stream()
+                .filter(stream -> restore.indices().contains(stream.name()))
+                .toList();
+        for (DataStreamInfo stream : named) {
+            if (stream.system()) {
+                return refused(
+                        400,
+                        "illegal_argument_exception",
+                        "requested system data stream [" + stream.name() + "], but it needs its feature state");
+            }
+        }
+        Set<String> wanted = withMembers(restore.indices(), named);
+        stored.values().stream()
+                .filter(index -> isOf(restore.featureStates(), false, index))
+                .forEach(index -> wanted.add(index.name));
+        for (String index : wanted) {
+            boolean isSystem = stored.get(index).system;
+            boolean isMember = named.stream().anyMatch(stream -> stream.all().contains(index));
+            String target = isSystem ? index : renamed(index, isMember, restore);
+            FakeIndex before = isSystem ? null : indices.get(target); // the indices of a feature are deleted first
             if (before != null && before.open) {
                 return refused(
                         500, "snapshot_restore_exception", "cannot restore index [" + target + "]: an open index");
@@ -298,8 +341,33 @@ public class FakeElasticsearch implements DataApi {
         if (restore.globalState()) {
             marks.clear(); // the snapshots of the fake have no component templates
         }
+        indices.values().removeIf(index -> isOf(restore.featureStates(), false, index));
         indices.putAll(restored);
+        for (DataStreamInfo stream : storedStreams) {
+            if (named.contains(stream) || (stream.system() && wanted.containsAll(stream.all()))) {
+                DataStreamInfo copy = stream.system() ? stream : renamed(stream, restore);
+                streams.removeIf(other -> other.name().equals(copy.name()));
+                streams.add(copy);
+            }
+        }
         return accepted(new Done());
+    }
+
+    private static DataStreamInfo renamed(DataStreamInfo stream, NewRestore restore) {
+        return new DataStreamInfo(
+                renamed(stream.name(), false, restore),
+                stream.indices().stream().map(i -> renamed(i, true, restore)).toList(),
+                stream.failures().stream().map(i -> renamed(i, true, restore)).toList(),
+                stream.hidden(),
+                false,
+                stream.managed());
+    }
+
+    private static String renamed(String name, boolean isMember, NewRestore restore) {
+        int kept = isMember && (name.startsWith(".ds-") || name.startsWith(".fs-")) ? 4 : 0;
+        return restore.renaming()
+                .map(r -> name.substring(0, kept) + name.substring(kept).replaceAll(r.pattern(), r.replacement()))
+                .orElse(name);
     }
 
     private FakeIndex restored(
@@ -316,7 +384,10 @@ public class FakeElasticsearch implements DataApi {
         Map<String, String> filters = IndexOrigin.of(index.details(), Set.of()).allocation();
         index.shards.replaceAll(
                 s -> features.canHold(filters) ? FakeIndex.Shard.WAITING : FakeIndex.Shard.ALLOCATION_FAILED);
-        index.source = Optional.of(source);
+        // The shards of a mounted index are recovered from the snapshot that has their files.
+        index.source = Optional.of(Mount.of(index.details())
+                .map(mount -> new ShardRecovery.Source(mount.repository(), mount.snapshot(), source.index()))
+                .orElse(source));
         index.remembered = true;
         return index;
     }
@@ -385,6 +456,15 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<List<DataStreamInfo>> dataStreams() {
         return Reply.answer(List.copyOf(streams));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> enableStreamLifecycle(String name, boolean enabled) {
+        change((enabled ? "enables" : "disables") + " the lifecycle of " + name);
+        streams.replaceAll(s -> s.name().equals(name)
+                ? new DataStreamInfo(name, s.indices(), s.failures(), s.hidden(), s.system(), enabled)
+                : s);
+        return accepted(new Done());
     }
 
     @Override
@@ -484,6 +564,14 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<Outcome<List<IndexShards>>> shardStates(List<String> names) {
         return all(names, index -> Stream.of(index.states()));
+    }
+
+    @Override
+    public Reply<List<IndexShards>> systemShardStates(List<String> names) {
+        return Reply.answer(names.stream()
+                .filter(indices::containsKey)
+                .map(name -> indices.get(name).states())
+                .toList());
     }
 
     @Override

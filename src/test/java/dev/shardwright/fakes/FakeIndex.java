@@ -44,6 +44,9 @@ public final class FakeIndex {
     public boolean hidden;
     /** Whether it is a system index of a feature. */
     public boolean system;
+    /** The feature of a system index. */
+    public String feature = "security";
+
     /** Why its documents cannot be read. */
     public Optional<FailureKind> problem = Optional.empty();
 
@@ -84,6 +87,7 @@ public final class FakeIndex {
         copy.aliases.putAll(aliases);
         copy.operations = operations;
         copy.system = system;
+        copy.feature = feature;
         copy.lacking = lacking;
         return copy;
     }
@@ -121,7 +125,7 @@ public final class FakeIndex {
         }
     }
 
-    IndexDetails details() {
+    public IndexDetails details() {
         return new IndexDetails(
                 name,
                 uuid,

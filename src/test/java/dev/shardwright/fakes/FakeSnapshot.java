@@ -1,10 +1,12 @@
 package dev.shardwright.fakes;
 
+import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
 import dev.shardwright.elasticsearch.SnapshotProgress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +18,9 @@ public final class FakeSnapshot {
     public final Map<String, String> metadata;
     /** Its indices as they were when their shards were copied; until then, as they were at the start. */
     public final Map<String, FakeIndex> indices = new TreeMap<>();
+
+    public final List<DataStreamInfo> streams = new ArrayList<>();
+    public boolean globalState;
 
     public final Instant start;
     public Instant end;
@@ -41,10 +46,15 @@ public final class FakeSnapshot {
                 .filter(index -> index.lacking)
                 .map(index -> new FailedShard(index.name, 0, Optional.empty(), "no node"))
                 .toList();
-        List<String> system = indices.values().stream()
-                .filter(index -> index.system)
-                .map(index -> index.name)
-                .toList();
+        Map<String, List<String>> features = new TreeMap<>();
+        for (FakeIndex index : indices.values()) {
+            if (index.system) {
+                List<String> listed = features.computeIfAbsent(index.feature, feature -> new ArrayList<>());
+                if (streams.stream().noneMatch(stream -> stream.all().contains(index.name))) {
+                    listed.add(index.name);
+                }
+            }
+        }
         int shards = indices.values().stream().mapToInt(i -> i.shards.size()).sum();
         return new SnapshotInfo(
                 name,
@@ -52,10 +62,10 @@ public final class FakeSnapshot {
                 missing.isEmpty() || isRunning ? state(now) : SnapshotInfo.State.PARTIAL,
                 isRunning ? "" : reason,
                 List.copyOf(indices.keySet()),
-                List.of(),
-                system.isEmpty() ? List.of() : List.of("security"),
-                system,
-                Optional.of(false),
+                streams.stream().map(DataStreamInfo::name).toList(),
+                List.copyOf(features.keySet()),
+                features.values().stream().flatMap(List::stream).toList(),
+                Optional.of(globalState),
                 Optional.of("8.19.21"),
                 Optional.of(start),
                 isRunning ? Optional.empty() : Optional.of(end),
@@ -63,7 +73,8 @@ public final class FakeSnapshot {
                         ? new SnapshotInfo.Shards(0, 0, 0)
                         : new SnapshotInfo.Shards(shards, shards - missing.size(), missing.size()),
                 isRunning ? List.of() : missing,
-                metadata);
+                metadata,
+                features);
     }
 
     /** Reports one shard per index. The shards are copied one after another. */

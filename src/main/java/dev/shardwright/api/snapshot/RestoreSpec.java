@@ -51,7 +51,7 @@ public record RestoreSpec(
         @Size(max = 1000)
         @JsonPropertyDescription(
                 "Indices and data streams of the snapshot: names, and patterns with * and a leading - to"
-                        + " leave some out. Default: all.")
+                        + " leave some out. Default: all. [\"-*\"] restores only featureStates and the global state.")
         List<String> indices,
 
         @JsonPropertyDescription(
@@ -74,7 +74,8 @@ public record RestoreSpec(
         Boolean includeGlobalState,
 
         @Size(max = 50)
-        @JsonPropertyDescription("Features whose system indices are restored, for example security. Default: none.")
+        @JsonPropertyDescription("Features whose system indices are restored, for example security. They replace"
+                + " those of the cluster. Default: none.")
         List<String> featureStates,
 
         @SchemaFrom(type = Object.class)
@@ -94,8 +95,15 @@ public record RestoreSpec(
                         + " Elasticsearch does not delete or shrink them. Keep: they have those of the snapshot. The"
                         + " age of an index counts from its first creation or rollover, so that a policy may delete an"
                         + " old one minutes after the restore. Use Keep when this cluster replaces the one that took the"
-                        + " snapshot.")
+                        + " snapshot. Remove also disables the lifecycles of restored data streams.")
         LifecyclePolicies lifecyclePolicies,
+
+        @JsonPropertyDescription(
+                "Indices that were mounted from another snapshot (searchable snapshots). Restore (default): they are"
+                        + " mounted again, which needs that snapshot, its repository and a license. Skip: they are not"
+                        + " restored, and the other indices of their data streams are restored without the data stream."
+                        + " Only a Snapshot resource shows which indices were mounted.")
+        MountedIndices mountedIndices,
 
         @Default("Fail")
         @JsonPropertyDescription("Fail (default): if an index with the same name exists, nothing is restored."
@@ -130,9 +138,50 @@ public record RestoreSpec(
                 indexSettings == null ? Map.of("number_of_replicas", 0, "refresh_interval", "-1") : indexSettings;
         ignoreIndexSettings = Copies.of(ignoreIndexSettings);
         lifecyclePolicies = lifecyclePolicies == null ? LifecyclePolicies.Remove : lifecyclePolicies;
+        mountedIndices = mountedIndices == null ? MountedIndices.Restore : mountedIndices;
         conflict = conflict == null ? Conflict.Fail : conflict;
         verification = verification == null ? Verification.Counts : verification;
         dryRun = Boolean.TRUE.equals(dryRun);
+    }
+
+    /** A restore that mounts mounted indices again. */
+    public RestoreSpec(
+            ClusterRef clusterRef,
+            RepositoryRef repositoryRef,
+            SnapshotRef snapshotRef,
+            String snapshot,
+            List<String> indices,
+            Boolean partial,
+            Rename rename,
+            Boolean includeAliases,
+            Boolean includeGlobalState,
+            List<String> featureStates,
+            Map<String, Object> indexSettings,
+            List<String> ignoreIndexSettings,
+            LifecyclePolicies lifecyclePolicies,
+            Conflict conflict,
+            Verification verification,
+            CompareWith compareWith,
+            Boolean dryRun) {
+        this(
+                clusterRef,
+                repositoryRef,
+                snapshotRef,
+                snapshot,
+                indices,
+                partial,
+                rename,
+                includeAliases,
+                includeGlobalState,
+                featureStates,
+                indexSettings,
+                ignoreIndexSettings,
+                lifecyclePolicies,
+                null,
+                conflict,
+                verification,
+                compareWith,
+                dryRun);
     }
 
     /** A running cluster whose documents are counted. */
@@ -161,5 +210,13 @@ public record RestoreSpec(
         Remove,
         /** The indices have the policies that they had in the snapshot. */
         Keep
+    }
+
+    /** What happens to indices that were mounted from another snapshot. */
+    public enum MountedIndices {
+        /** They are mounted again. */
+        Restore,
+        /** They are not restored. */
+        Skip
     }
 }

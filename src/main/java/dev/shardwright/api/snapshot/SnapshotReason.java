@@ -422,6 +422,12 @@ public enum SnapshotReason implements Reason {
             "True",
             "the snapshot in the repository was taken for another Snapshot of this name, and is kept",
             "if you do not need the snapshot, delete it with the request in the message. Then delete this resource"),
+    StateRestored(
+            Restore,
+            "True",
+            "only the states of features or the global state were restored. All their shards are started. The documents"
+                    + " of system indices cannot be counted",
+            "check that the features work"),
     PartlyVerified(
             row(
                     Restore,
@@ -503,6 +509,12 @@ public enum SnapshotReason implements Reason {
             "False",
             "the version of the cluster cannot restore this snapshot",
             "use a cluster of the same or the next major version"),
+    MountedSnapshotMissing(
+            Restore,
+            "False",
+            "an index was mounted from another snapshot, and the cluster lacks that snapshot, its repository, or the"
+                    + " license",
+            "add what the message names, or set `mountedIndices: Skip`"),
     IndexTooOld(
             Restore,
             "False",

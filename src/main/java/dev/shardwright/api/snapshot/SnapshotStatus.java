@@ -45,7 +45,7 @@ public record SnapshotStatus(
         @JsonPropertyDescription("Number of indices in the snapshot.")
         Integer indices,
 
-        @JsonPropertyDescription("Number of documents in these indices.")
+        @JsonPropertyDescription("Number of documents in these indices, without those of mounted indices.")
         Long documents,
 
         @JsonPropertyDescription("How long Elasticsearch took, for example 272s.")

@@ -22,7 +22,7 @@ public record VerificationResult(
         @JsonPropertyDescription("The first 20 indices that differ.")
         List<Mismatch> mismatches,
 
-        @JsonPropertyDescription("ConfigMap with all indices that differ. Absent if there are 20 or fewer.")
+        @JsonPropertyDescription("ConfigMap with all indices that differ or were not compared. Absent if both lists are complete.")
         String mismatchesConfigMap,
 
         @JsonPropertyDescription(

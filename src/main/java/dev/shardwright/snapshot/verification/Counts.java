@@ -15,14 +15,23 @@ import java.util.TreeMap;
  * @param countedAt when the count before the snapshot ended. The snapshot contains the same time, so that a later count
  *     is not used for it. Null if there was no such count
  * @param plugins the plugins of the cluster that took the snapshot; null if they are not known
+ * @param streams the indices of each data stream; null if there is no data stream, or if an earlier version of the
+ *     operator has counted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Counts(
-        String snapshot, List<String> names, Map<String, IndexCount> indices, String countedAt, List<String> plugins) {
+        String snapshot, List<String> names, Map<String, IndexCount> indices, String countedAt, List<String> plugins, Map<String, List<String>> streams) {
     public Counts {
         names = List.copyOf(names);
         indices = Collections.unmodifiableMap(new TreeMap<>(indices));
         plugins = plugins == null ? null : List.copyOf(plugins);
+        streams = streams == null || streams.isEmpty() ? null : Collections.unmodifiableMap(new TreeMap<>(streams));
+    }
+
+    /** Counts without data streams. */
+    public Counts(
+            String snapshot, List<String> names, Map<String, IndexCount> indices, String countedAt, List<String> plugins) {
+        this(snapshot, names, indices, countedAt, plugins, null);
     }
 
     /** Counts of a cluster whose plugins are not known. */
@@ -37,13 +46,25 @@ public record Counts(
 
     /** The same counts, with the plugins of the cluster; null if they are not known. */
     public Counts withPlugins(List<String> known) {
-        return new Counts(snapshot, names, indices, countedAt, known);
+        return new Counts(snapshot, names, indices, countedAt, known, streams);
+    }
+
+    /** The same counts, with the indices of each data stream. */
+    public Counts withStreams(Map<String, List<String>> members) {
+        return new Counts(snapshot, names, indices, countedAt, plugins, members);
+    }
+
+    /** The mounted indices, by name. */
+    public Map<String, Mount> mounts() {
+        Map<String, Mount> mounts = new TreeMap<>();
+        indices.forEach((name, count) -> count.mount().ifPresent(mount -> mounts.put(name, mount)));
+        return mounts;
     }
 
     /** The number of documents that the snapshot contains at least. */
     public long documents() {
         return indices.values().stream()
-                .filter(IndexCount::isCounted)
+                .filter(count -> count.isCounted() && count.mount().isEmpty())
                 .mapToLong(IndexCount::lowest)
                 .sum();
     }

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.verification;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The number of documents of one index in a snapshot. Each shard is copied at some time between the start and the end
@@ -79,6 +80,11 @@ public record IndexCount(
 
     public IndexCount from(IndexOrigin known) {
         return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, samples, known);
+    }
+
+    /** Where its documents are; empty if it is not mounted. */
+    public Optional<Mount> mount() {
+        return Optional.ofNullable(origin).map(IndexOrigin::mount);
     }
 
     /** The same index without a count. */

@@ -16,10 +16,11 @@ import java.util.TreeMap;
  * @param aliases the names of its aliases, with true if the index is the write index of the alias
  * @param allocation its allocation filters, without the prefix {@code index.routing.allocation.}
  * @param readOnly whether the index is blocked for writes; null if an earlier version of the operator has counted it
+ * @param mount where its documents are; null if it is not mounted
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record IndexOrigin(
-        int created, String policy, Map<String, Boolean> aliases, Map<String, String> allocation, Boolean readOnly) {
+        int created, String policy, Map<String, Boolean> aliases, Map<String, String> allocation, Boolean readOnly, Mount mount) {
     private static final String POLICY = "index.lifecycle.name";
     private static final String BLOCK = "index.blocks.write";
     private static final String ALLOCATION = "index.routing.allocation.";
@@ -28,6 +29,12 @@ public record IndexOrigin(
     public IndexOrigin {
         aliases = aliases == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(aliases));
         allocation = allocation == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(allocation));
+    }
+
+    /** The origin of an index that is not mounted. */
+    public IndexOrigin(
+            int created, String policy, Map<String, Boolean> aliases, Map<String, String> allocation, Boolean readOnly) {
+        this(created, policy, aliases, allocation, readOnly, null);
     }
 
     /**
@@ -50,6 +57,7 @@ public record IndexOrigin(
                 index.settings().get(POLICY),
                 aliases,
                 allocation,
-                Boolean.parseBoolean(index.settings().get(BLOCK)));
+                Boolean.parseBoolean(index.settings().get(BLOCK)),
+                Mount.of(index).orElse(null));
     }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
@@ -45,6 +46,9 @@ class CheckedCluster extends FakeElasticsearch {
     /** Whether the status records the planned changes. */
     BooleanSupplier mayChange = () -> true;
 
+    /** The names of the indices that the last restore has created or overwritten. */
+    final Set<String> created = new TreeSet<>();
+
     int restores;
     private final Map<String, Identity> listed = new HashMap<>(); // from the last listing
 
@@ -56,7 +60,7 @@ class CheckedCluster extends FakeElasticsearch {
         Instant end = state == SnapshotInfo.State.IN_PROGRESS
                 ? VirtualClock.START.plus(Duration.ofDays(1))
                 : Instant.parse(start);
-        FakeSnapshot snapshot = new FakeSnapshot(name, Map.of(), Instant.parse(start), end);
+        FakeSnapshot snapshot = new FakeSnapshot(name, new TreeMap<>(), Instant.parse(start), end);
         snapshot.outcome = state;
         snapshots.put(name, snapshot);
         return snapshot;
@@ -110,6 +114,8 @@ class CheckedCluster extends FakeElasticsearch {
                 .filter(index -> index != before.get(index.name))
                 .toList();
         if (!restored.isEmpty()) {
+            created.clear();
+            restored.forEach(index -> created.add(index.name));
             restores++;
             if (before.values().stream().anyMatch(this::isMade)) {
                 violations.add("a second restore, although there are indices of the first");

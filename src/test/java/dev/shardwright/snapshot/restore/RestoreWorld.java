@@ -1,13 +1,19 @@
 package dev.shardwright.snapshot.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.VerificationResult;
 import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.fakes.FakeConfigMaps;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.snapshot.clusters.ClusterEndpoint;
@@ -16,16 +22,23 @@ import dev.shardwright.snapshot.clusters.TargetClusters;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
+import dev.shardwright.snapshot.verification.IndexOrigin;
+import dev.shardwright.snapshot.verification.PackedJson;
 import dev.shardwright.snapshot.verification.Sample;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A Restore, its cluster, and what it refers to, in virtual time. One shard is copied after another. */
 class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements RestoreReferences {
@@ -91,7 +104,84 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     /** Runs the workflow; false when it was stopped before its end. */
     final boolean restore() {
         OwnObjects own = new OwnObjects(kubernetes);
-        return run(run -> new RestoreWorkflow(run, this, clusters(), own));
+        boolean hasFinished = run(run -> new RestoreWorkflow(run, this, clusters(), own));
+        if (hasFinished && !cluster.created.isEmpty()) {
+            checkEveryNewIndexIsReported();
+        }
+        return hasFinished;
+    }
+
+    /** The indices that are new in the cluster are exactly those that were verified or listed with a reason. */
+    private void checkEveryNewIndexIsReported() {
+        if (!Set.of("Verified", "PartlyVerified", "StateRestored").contains(succeeded().getReason())) {
+            return;
+        }
+        VerificationResult result = status().verification();
+        List<Mismatch> listed = result.mismatchesConfigMap() == null
+                ? result.notCompared()
+                : List.of(new PackedJson("mismatches.json")
+                        .read((ConfigMap) kubernetes.objects.get(result.mismatchesConfigMap()), Mismatch[].class)
+                        .orElseThrow());
+        assertThat(listed).allSatisfy(index -> assertThat(index.message()).isNotBlank());
+        Set<String> reported = new TreeSet<>(cluster.matchesSnapshot.keySet());
+        listed.forEach(index -> reported.remove(index.index()));
+        assertThat(result.indices()).as("seed %d", operator.seed()).isBetween(reported.size(), cluster.created.size());
+        listed.forEach(index -> reported.add(index.index()));
+        assertThat(reported).as("verified or listed, seed %d", operator.seed()).isEqualTo(cluster.created);
+        assertThat(succeeded().getReason().equals("Verified")).isEqualTo(listed.isEmpty());
+    }
+
+    /** Adds an index to the snapshot, and not to the counts. */
+    final FakeIndex store(String name, int documents) {
+        FakeIndex index = new FakeIndex(name, name + "0", 1, Map.of("index.number_of_replicas", "1"));
+        for (int i = 0; i < documents; i++) {
+            index.write("d" + i, "" + i);
+        }
+        cluster.stored.put(name, index);
+        return index;
+    }
+
+    /** Counts what the snapshot has until now, as a Snapshot does. */
+    final void countStored() {
+        Map<String, IndexCount> expected = new TreeMap<>();
+        for (IndexDetails details : storedIndices()) {
+            FakeIndex index = cluster.stored.get(details.name());
+            expected.put(
+                    index.name,
+                    IndexCount.exactly(new DocumentCount(index.uuid, index.documents.size(), index.operations))
+                            .withSamples(index.documents.values().stream().map(Sample::of).toList())
+                            .from(IndexOrigin.of(details, Set.of())));
+        }
+        Set<String> names = new TreeSet<>(expected.keySet());
+        Map<String, List<String>> members = new TreeMap<>();
+        stored().streams.stream().filter(stream -> !stream.system()).forEach(stream -> {
+            members.put(stream.name(), stream.all());
+            stream.all().forEach(names::remove);
+            names.add(stream.name());
+        });
+        counts = CountsFile.read(CountsFile.of(
+                new ObjectMeta(),
+                new Counts(CheckedCluster.SNAPSHOT, List.copyOf(names), expected, "2026-05-01T10:59:00Z")
+                        .withStreams(members)));
+    }
+
+    private List<IndexDetails> storedIndices() {
+        return cluster.stored.values().stream()
+                .filter(index -> !index.system)
+                .map(FakeIndex::details)
+                .toList();
+    }
+
+    final FakeSnapshot stored() {
+        return cluster.snapshots.get(CheckedCluster.SNAPSHOT);
+    }
+
+    /** Runs the Restore to its end, and returns the message. */
+    final String endsWith(String reason) {
+        assertThat(restore()).as("%s", status().conditions()).isTrue();
+        assertThat(succeeded().getReason()).as(succeeded().getMessage()).isEqualTo(reason);
+        assertThat(cluster.violations).isEmpty();
+        return succeeded().getMessage();
     }
 
     /** Runs the workflow for a Restore that has finished. */

@@ -14,6 +14,7 @@ import dev.shardwright.snapshot.verification.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,5 +104,25 @@ class SampleComparisonTest {
         assertThat(differ.describe()).isEqualTo("index r-a: document 1 is missing");
         assertThat(differ.result("x").samples()).isEqualTo(1);
         assertThat(counts.with(compare(EXACT, null)).reason()).isEqualTo(SnapshotReason.NotCounted);
+    }
+
+    @Test
+    void withoutSequenceNumbersOtherContentMayBeALaterWrite() {
+        List<Sample> samples = List.of(Sample.of(document(Document.NO_SEQUENCE_NUMBER, 0, "ab")));
+        Outcome<Documents> other = read(document(Document.NO_SEQUENCE_NUMBER, 0, "cd"));
+
+        assertThat(compare(EXACT.withSamples(samples), other).differ()).hasSize(1);
+        assertThat(compare(WRITTEN.withSamples(samples), other).differ()).isEmpty();
+    }
+
+    @Test
+    void anIndexThatCouldNotBeSampledIsListed() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), "verification: CountsAndSamples");
+        world.storeTwoIndices();
+        Map<String, IndexCount> indices = new TreeMap<>(world.counts.orElseThrow().indices());
+        indices.put("b", indices.get("b").withSamples(null));
+        world.counts = Optional.of(new Counts("s", List.of("a", "b"), indices));
+
+        assertThat(world.endsWith("PartlyVerified")).contains("Not compared: b (only its documents were counted");
     }
 }
