@@ -584,6 +584,25 @@ public enum SnapshotReason implements Reason {
             "Unknown",
             "an index of the source is closed, so its documents cannot be counted. The source accepts writes",
             "open or delete the index, or exclude it in `indices`"),
+    TargetNotPrepared(
+            Migration,
+            "False or Unknown",
+            "the indices need a pipeline, a template, a policy or a node that the target lacks, or that differs there. The"
+                    + " source accepts writes",
+            "correct what the message names, or [leave it out](migrate-from-amazon.md#pipelines-templates-and-policies)."
+                    + " If the status is False, create a new Migration"),
+    WarmIndices(
+            row(
+                    Snapshot,
+                    "False",
+                    "Amazon takes a snapshot of an index in UltraWarm storage only if it has no other index",
+                    "exclude these indices in `indices`, or move them to hot storage"),
+            row(
+                    Migration,
+                    "Unknown",
+                    "indices of the source are in Amazon's UltraWarm storage. The source accepts writes",
+                    "move them to hot storage. Before the start, you can also exclude them in `indices`")),
+    StartingPolicies(Migration, "Unknown", "giving the indices on the target their lifecycle policies, after the switch"),
     StillWritable(
             Migration,
             "Unknown",
