@@ -176,6 +176,7 @@ record DrillRun(Restore restore, Instant due) {
                 .rename(rename)
                 .includeAliases(cluster.isPresent())
                 .ignoreIndexSettings(cluster.isPresent() ? PLACEMENT : List.of())
+                .mountedIndices(cluster.isPresent() ? RestoreSpec.MountedIndices.Skip : null)
                 .lifecyclePolicies(LifecyclePolicies.Remove)
                 .conflict(Conflict.Fail)
                 .verification(Verification.Counts)

@@ -285,6 +285,7 @@ class DrillRuleTest {
         assertThat(restore.getSpec().clusterRef().name()).isEqualTo("nightly-drill");
         assertThat(restore.getSpec().repositoryRef().name()).isEqualTo("nightly-drill");
         assertThat(restore.getSpec().rename()).isNull();
+        assertThat(restore.getSpec().mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         scene.drill(DUE, RUN);
 
         ElasticCluster cluster = created(ElasticCluster.class, scene.settled(NOW));
