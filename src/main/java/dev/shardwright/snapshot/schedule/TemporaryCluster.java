@@ -90,7 +90,8 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                 .findFirst()
                 .map(drill -> new Unprepared(
                         drill,
-                        created.get().plus(PREPARATION),
+                        // The clock of the API server can be behind that of the operator.
+                        (created.get().isAfter(drill.due()) ? created.get() : drill.due()).plus(PREPARATION),
                         "the temporary cluster could not read the snapshots within an hour: " + blocker.get()));
     }
 
