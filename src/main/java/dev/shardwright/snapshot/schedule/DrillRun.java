@@ -176,7 +176,7 @@ record DrillRun(Restore restore, Instant due) {
                 .rename(rename)
                 .includeAliases(cluster.isPresent())
                 .ignoreIndexSettings(cluster.isPresent() ? PLACEMENT : List.of())
-                .mountedIndices(cluster.isPresent() ? RestoreSpec.MountedIndices.Skip : null)
+                .mountedIndices(RestoreSpec.MountedIndices.Skip)
                 .lifecyclePolicies(LifecyclePolicies.Remove)
                 .conflict(Conflict.Fail)
                 .verification(Verification.Counts)

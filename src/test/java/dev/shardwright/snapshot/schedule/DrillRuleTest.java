@@ -63,6 +63,7 @@ class DrillRuleTest {
         assertThat(spec.rename().pattern()).isEqualTo("(.+)");
         assertThat(spec.rename().replacement()).isEqualTo("drill-$1");
         assertThat(spec.includeAliases()).isFalse();
+        assertThat(spec.mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         assertThat(spec.conflict()).isEqualTo(Conflict.Fail);
         assertThat(spec.verification()).isEqualTo(Verification.Counts);
         assertThat(spec.dryRun()).isFalse();
