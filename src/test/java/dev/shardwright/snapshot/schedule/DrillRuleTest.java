@@ -63,6 +63,7 @@ class DrillRuleTest {
         assertThat(spec.rename().pattern()).isEqualTo("(.+)");
         assertThat(spec.rename().replacement()).isEqualTo("drill-$1");
         assertThat(spec.includeAliases()).isFalse();
+        assertThat(spec.mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         assertThat(spec.conflict()).isEqualTo(Conflict.Fail);
         assertThat(spec.verification()).isEqualTo(Verification.Counts);
         assertThat(spec.dryRun()).isFalse();
@@ -285,6 +286,7 @@ class DrillRuleTest {
         assertThat(restore.getSpec().clusterRef().name()).isEqualTo("nightly-drill");
         assertThat(restore.getSpec().repositoryRef().name()).isEqualTo("nightly-drill");
         assertThat(restore.getSpec().rename()).isNull();
+        assertThat(restore.getSpec().mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         scene.drill(DUE, RUN);
 
         ElasticCluster cluster = created(ElasticCluster.class, scene.settled(NOW));
@@ -357,7 +359,7 @@ class DrillRuleTest {
 
         // The permission was revoked during a drill. A cluster that cannot be deleted delays no snapshot.
         scene.clusters.add(scene.identify(
-                TemporaryCluster.create(scene.schedule, scene.clusters.getFirst(), Scene.at(DUE)), "nightly-drill"));
+                TemporaryCluster.createCluster(scene.view(), Scene.at(DUE)), "nightly-drill"));
         assertThat(scene.settled(NOW).change()).isEmpty();
         assertThat(scene.settled("2026-11-23T02:00:00Z").change()).get().isInstanceOf(Create.class);
     }
