@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * What happens to the indices next. It is a pure function of the spec, the facts and the time.
  *
  * @param steps the changes, the earliest first. Those of one index come one after the other
- * @param kept the indices that match and are not changed
+ * @param kept the indices that match and are not changed. One can have several reasons
  * @param unreadable those of them that cannot be read
  */
 record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unreadable) {
@@ -87,21 +87,66 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
                 keep(index, LifecycleReason.LifecyclePolicy, manager.get());
                 return;
             }
+            boolean isDue = planByAge(index);
+            // A change that is due opens or deletes it.
+            if (!index.open() && (!isDue || spec.dryRun())) {
+                SearchRule.searchedThrough(index.name(), facts)
+                        .ifPresent(name -> keep(
+                                index,
+                                LifecycleReason.Closed,
+                                "it is closed, so searches of the " + name + " fail. Open it: POST /" + index.name()
+                                        + "/_open"));
+            }
+        }
+
+        /** Returns whether a change of the index is due and allowed. */
+        private boolean planByAge(IndexDetails index) {
             Optional<Instant> since = AgeRule.since(index, spec.age(), parsed.names(), facts);
             if (since.isEmpty()) {
                 keep(index, LifecycleReason.DateUnknown, unknownAge());
-                return;
+                return false;
             }
             List<Step> all = steps(index, since.get());
-            Optional<Step> due =
-                    all.stream().filter(step -> !step.at().isAfter(now)).min(Comparator.comparing(Step::action));
             Optional<String> writer = WriteIndexRule.writer(index.name(), facts);
-            if (due.isPresent() && writer.isPresent()) {
+            if (all.stream().anyMatch(this::isDue) && writer.isPresent()) {
                 keep(index, LifecycleReason.WriteIndex, "the " + writer.get() + " writes to it");
-                return;
+                return false;
             }
-            due.flatMap(this::allowed).ifPresent(steps::add);
-            all.stream().filter(step -> step.at().isAfter(now)).forEach(steps::add);
+            List<Step> harmless = all.stream().filter(this::keepsSearches).toList();
+            Optional<Step> due = harmless.stream()
+                    .filter(this::isDue)
+                    .min(Comparator.comparing(Step::action))
+                    .flatMap(this::allowed);
+            due.ifPresent(steps::add);
+            harmless.stream().filter(step -> !isDue(step)).forEach(steps::add);
+            return due.isPresent();
+        }
+
+        private boolean isDue(Step step) {
+            return !step.at().isAfter(now);
+        }
+
+        /** Whether searches work after a change. An alias can get more indices until a deletion is due. */
+        private boolean keepsSearches(Step step) {
+            IndexDetails index = step.index();
+            if (step.action() == Action.Close) {
+                Optional<String> searched = SearchRule.searchedThrough(index.name(), facts);
+                searched.filter(name -> isDue(step))
+                        .ifPresent(name -> keep(
+                                index,
+                                LifecycleReason.KeptOpen,
+                                "it is not closed, because all searches of the " + name + " would fail"));
+                return searched.isEmpty();
+            }
+            Optional<String> alias = step.action() == Action.Delete && isDue(step)
+                    ? SearchRule.aliasEndingWith(index.name(), facts)
+                    : Optional.empty();
+            alias.ifPresent(name -> keep(
+                    index,
+                    LifecycleReason.LastOfAlias,
+                    "it is the last index of the alias " + name + ", whose searches would fail. Remove the alias, or"
+                            + " add another index to it"));
+            return alias.isEmpty();
         }
 
         /** The changes that the index still needs. A later one makes the earlier ones unnecessary. */

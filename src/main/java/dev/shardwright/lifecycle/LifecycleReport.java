@@ -14,7 +14,10 @@ import dev.shardwright.kubernetes.DeploymentHealth;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,7 +56,11 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .limit(LISTED)
                 .map(s -> new PlannedStep(s.action().name(), s.index().name(), Timestamps.text(s.at())))
                 .toList();
-        List<KeptIndex> kept = plan.kept().stream()
+        Map<String, KeptIndex> byIndex = new LinkedHashMap<>();
+        plan.kept().stream()
+                .sorted(Comparator.comparingInt(LifecycleReport::rank))
+                .forEach(index -> byIndex.putIfAbsent(index.index(), index));
+        List<KeptIndex> kept = byIndex.values().stream()
                 .filter(index -> step == null || !index.index().equals(step.index()))
                 .limit(LISTED)
                 .toList();
@@ -61,10 +68,27 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
         return with(step, next, kept, state.ready(), state.reason(), state.message());
     }
 
+    /** Indices that fail searches come first. Those that stay open need no action, and can be many. */
+    private static int rank(KeptIndex index) {
+        if (index.reason().equals(LifecycleReason.Closed.name())) {
+            return 0;
+        }
+        return index.reason().equals(LifecycleReason.KeptOpen.name()) ? 2 : 1;
+    }
+
     /** The state of the condition Ready. */
     private record State(String ready, LifecycleReason reason, String message) {}
 
     private State state(LifecyclePlan plan, Optional<String> waits) {
+        List<KeptIndex> closed = kept(plan, LifecycleReason.Closed);
+        if (!closed.isEmpty()) {
+            KeptIndex first = closed.getFirst();
+            return new State(
+                    "False",
+                    LifecycleReason.SearchesFail,
+                    "these indices of data streams or aliases are closed: " + names(closed) + ". " + first.index()
+                            + ": " + first.message());
+        }
         List<KeptIndex> managed = kept(plan, LifecycleReason.LifecyclePolicy);
         if (!managed.isEmpty()) {
             return new State(
@@ -85,19 +109,23 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .findFirst()
                 .map(step -> "; next: " + step + " at " + Timestamps.text(step.at()))
                 .orElse("; no change is planned");
-        String unreadable = plan.unreadable().isEmpty()
-                ? ""
-                : "; these indices cannot be read, see status.kept: " + names(plan.unreadable());
+        String notes = note("cannot be read", plan.unreadable())
+                + note("are not deleted", kept(plan, LifecycleReason.LastOfAlias))
+                + note("are not closed", kept(plan, LifecycleReason.KeptOpen));
         return resource.getSpec().dryRun()
                 ? new State(
                         "True",
                         LifecycleReason.DryRun,
-                        "nothing is changed, because spec.dryRun is true" + next + unreadable)
+                        "nothing is changed, because spec.dryRun is true" + next + notes)
                 : new State(
                         "True",
                         LifecycleReason.Managing,
                         "the rules are applied" + next
-                                + waits.map(", which waits: "::concat).orElse("") + unreadable);
+                                + waits.map(", which waits: "::concat).orElse("") + notes);
+    }
+
+    private static String note(String what, List<KeptIndex> indices) {
+        return indices.isEmpty() ? "" : "; these indices " + what + ", see status.kept: " + names(indices);
     }
 
     private static List<KeptIndex> kept(LifecyclePlan plan, LifecycleReason reason) {

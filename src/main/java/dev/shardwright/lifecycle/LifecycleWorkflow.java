@@ -158,7 +158,9 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 .map(index -> index.reason())
                 .anyMatch(reason -> reason.equals(LifecycleReason.AwaitsSnapshot.name())
                         || reason.equals(LifecycleReason.NotInSnapshot.name()));
-        Duration usual = plan.unreadable().isEmpty() ? LATEST : RETRY;
+        boolean failsSearches = plan.kept().stream().anyMatch(index -> index.reason()
+                .equals(LifecycleReason.Closed.name()));
+        Duration usual = plan.unreadable().isEmpty() && !failsSearches ? LATEST : RETRY;
         Duration longest = awaitsSnapshot ? SNAPSHOT : usual;
         return quiet.or(() -> Stream.concat(
                                 plan.steps().stream().map(Step::at),

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Three hours of an IndexLifecycle with faults, operator kills, other clients and changes of the spec, then six hours
@@ -31,10 +32,15 @@ final class LifecycleStory extends LifecycleWorld {
     private static final Duration TROUBLE = Duration.ofHours(3);
     private static final Duration QUIET = Duration.ofHours(6);
 
+    /** Elasticsearch refuses to delete the write index of a data stream. */
+    private static final String WRITE_INDEX = "logs-current";
+
     private final Random random = operator.random;
     private final Set<String> outcomes = new TreeSet<>();
     private final Set<String> deletedByOperator = new HashSet<>();
     private final Set<String> deletedByOthers = new HashSet<>();
+    /** Aliases that lost an index while the operator was deleting another one: no client can prevent that. */
+    private final Set<String> changedByOthers = new HashSet<>();
 
     LifecycleStory(long seed) {
         this(new CheckedCluster(), seed);
@@ -71,7 +77,8 @@ final class LifecycleStory extends LifecycleWorld {
                 .toString()
                 .replace("-", ".");
         String name = (random.nextInt(6) == 0 ? "app-audit-" : "app-") + date;
-        if (cluster.indices.containsKey(name)) {
+        if (cluster.indices.containsKey(name)
+                || cluster.streams.stream().anyMatch(stream -> stream.all().contains(name))) {
             return;
         }
         FakeIndex index = add(name, random.nextInt(5));
@@ -87,6 +94,13 @@ final class LifecycleStory extends LifecycleWorld {
                     cluster.streams.add(new DataStreamInfo("web", List.of(name)));
                 }
             }
+            case 5 -> {
+                if (cluster.streams.stream().noneMatch(stream -> stream.name().equals("app-logs"))) {
+                    index.rollover = Optional.of(Instant.parse(date.replace(".", "-") + "T12:00:00Z"));
+                    cluster.streams.add(new DataStreamInfo("app-logs", List.of(name, add(WRITE_INDEX, 1).name)));
+                }
+            }
+            case 6 -> index.aliases.put("archive-" + random.nextInt(2), false);
             default -> {}
         }
     }
@@ -121,9 +135,12 @@ final class LifecycleStory extends LifecycleWorld {
                 cluster.health = new ClusterHealth(
                         "es", ClusterHealth.Status.YELLOW, false, 2, 2, 10, 0, random.nextInt(2), 0, 0, 0);
             case 6 -> {
-                if (any != null) {
+                if (any != null && !any.name.equals(WRITE_INDEX)) {
                     cluster.indices.remove(any.name);
                     deletedByOthers.add(any.uuid);
+                    if (status() != null && status().current() != null) {
+                        changedByOthers.addAll(any.aliases.keySet());
+                    }
                 }
             }
             case 7 -> takeSnapshot();
@@ -146,20 +163,29 @@ final class LifecycleStory extends LifecycleWorld {
             if (index != null) {
                 story.checkDeletion(index);
             }
-            return super.deleteIndex(name);
+            return keepingSearches(() -> super.deleteIndex(name));
         }
 
         @Override
         public Reply<Outcome<Done>> merge(String name) {
             assertThat(isMerging().asOptional()).as("one merge at a time").contains(false);
             story.checkChange(indices.get(name));
-            return super.merge(name);
+            return keepingSearches(() -> super.merge(name));
         }
 
         @Override
         public Reply<Outcome<Done>> close(String name) {
             story.checkChange(indices.get(name));
-            return super.close(name);
+            return keepingSearches(() -> super.close(name));
+        }
+
+        private <T> T keepingSearches(Supplier<T> change) {
+            Set<String> before = story.searchable();
+            T result = change.get();
+            before.removeAll(story.searchable());
+            before.removeAll(story.changedByOthers);
+            assertThat(before).as("streams and aliases whose searches fail now").isEmpty();
+            return result;
         }
     }
 
@@ -209,9 +235,15 @@ final class LifecycleStory extends LifecycleWorld {
         cluster.indices.values().stream().filter(this::isManaged).forEach(index -> {
             Instant since = parsed.names().orElseThrow().end(index.name).orElseThrow();
             String what = index.name + " " + status() + " " + resource.getSpec();
-            assertThat(hasReachedAge(since, parsed.deleteAfter())).as(what).isFalse();
+            assertThat(hasReachedAge(since, parsed.deleteAfter()) && !isLastOfAlias(index))
+                    .as(what)
+                    .isFalse();
             if (index.open) {
-                assertThat(hasReachedAge(since, parsed.closeAfter())).as(what).isFalse();
+                boolean isSearched = !index.aliases.isEmpty()
+                        || cluster.streams.stream().anyMatch(s -> s.indices().contains(index.name));
+                assertThat(hasReachedAge(since, parsed.closeAfter()) && !isSearched)
+                        .as(what)
+                        .isFalse();
                 assertThat(hasReachedAge(since, parsed.optimizeAfter()) && index.segments > 1)
                         .as(what)
                         .isFalse();
@@ -225,7 +257,12 @@ final class LifecycleStory extends LifecycleWorld {
                 && !index.aliases.containsValue(true)
                 && index.policy.isEmpty()
                 && !index.settings.containsKey("index.lifecycle.name")
-                && cluster.streams.stream().noneMatch(s -> s.indices().contains(index.name));
+                && cluster.streams.stream().noneMatch(s -> s.indices().getLast().equals(index.name));
+    }
+
+    private boolean isLastOfAlias(FakeIndex index) {
+        return index.aliases.keySet().stream().anyMatch(alias -> cluster.indices.values().stream()
+                .noneMatch(other -> !other.name.equals(index.name) && other.aliases.containsKey(alias)));
     }
 
     /** Whether the index already had this age when the period without faults began. */

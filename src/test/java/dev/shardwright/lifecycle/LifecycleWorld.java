@@ -34,7 +34,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** An IndexLifecycle and its cluster, in virtual time: it begins at noon on the first of May 2026. */
 class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleStatus> implements LifecycleReferences {
@@ -146,6 +148,21 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     private TargetClusters clusters() {
         DataApi connection = operator.clientFor(cluster);
         return new TargetClusters(where -> connection);
+    }
+
+    /** The data streams and aliases through which a search succeeds: they exist, and have no closed index. */
+    final Set<String> searchable() {
+        Set<String> names = new TreeSet<>();
+        Set<String> failing = new TreeSet<>();
+        for (FakeIndex index : cluster.indices.values()) {
+            Set<String> into = index.open ? names : failing;
+            into.addAll(index.aliases.keySet());
+            cluster.streams.stream()
+                    .filter(stream -> stream.all().contains(index.name))
+                    .forEach(stream -> into.add(stream.name()));
+        }
+        names.removeAll(failing);
+        return names;
     }
 
     final IndexLifecycleStatus status() {

@@ -19,6 +19,10 @@ public enum LifecycleReason implements Reason {
             "False",
             "indices are old enough to be deleted, and are in no snapshot. They are not deleted",
             "see `status.kept`: correct the SnapshotSchedule, or `requireSnapshot`"),
+    SearchesFail(
+            "False",
+            "indices of a data stream or an alias are closed, so searches by its name fail",
+            "open the indices in the message. To keep one closed, remove its aliases, or exclude it in `indices`"),
     LifecyclePolicy(
             "kept",
             "the index has a lifecycle policy of Elasticsearch (ILM, data stream lifecycle) or OpenSearch (ISM), or it is"
@@ -28,6 +32,18 @@ public enum LifecycleReason implements Reason {
             "kept",
             "an alias or a data stream writes to the index",
             "wait for the next rollover, or exclude the index in `indices`"),
+    KeptOpen(
+            "kept",
+            "the index is old enough to be closed, and belongs to a data stream or an alias, whose searches would fail",
+            "no action needed. To close an index with aliases, remove them"),
+    LastOfAlias(
+            "kept",
+            "the index is old enough to be deleted, and is the last one of an alias, whose searches would fail",
+            "remove the alias, or add another index to it"),
+    Closed(
+            "kept",
+            "the index is closed, and belongs to a data stream or an alias, whose searches fail",
+            "open it. The operator does not close it again"),
     DateUnknown(
             "kept",
             "the age of the index is not known, for example because its name has no date",

@@ -21,7 +21,8 @@ public record LifecycleRules(
         @ValidationRule(value = LifecycleRules.AGE, message = "closeAfter" + LifecycleRules.MESSAGE)
         @JsonPropertyDescription(
                 "At this age, an index is closed. It then needs only disk space, and cannot be searched until you open"
-                        + " it.")
+                        + " it. An index of a data stream or an alias stays open, because all searches by that name would"
+                        + " fail.")
         String closeAfter,
 
         @Size(max = 10)
