@@ -50,6 +50,36 @@ class K02KibanaUpgradeTest {
         assertThat(kibana.incarnations().values()).containsOnly(0);
     }
 
+    @Test
+    @DisplayName("K2 a version whose pods never ran is taken back")
+    void takesBack(TestNamespaces namespaces, Operator operator) {
+        String newest = AVAILABLE.newest();
+        String earlier = newest.replaceFirst("[0-9]+$", "0");
+        assertThat(earlier).isNotEqualTo(newest);
+        operator.awaitReady();
+        KibanaResource.provideImages(earlier, newest);
+        Cluster cluster = namespaces
+                .open("k2-back")
+                .apply(ClusterManifest.load("single"))
+                .awaitGreen();
+        KibanaResource kibana =
+                new KibanaResource(cluster, "logs").apply("version: " + earlier).awaitReady();
+        String connector = kibana.createConnector();
+
+        kibana.apply("version: " + newest, "config: {server.nme: typo}");
+        kibana.await("Stalled", "True", "ConfigRefused");
+        kibana.apply("version: " + earlier).awaitReady();
+        assertThat(kibana.version()).contains(earlier);
+        assertThat(kibana.runsConnector(connector)).isTrue();
+
+        kibana.apply("version: " + newest).awaitReady();
+        kibana.apply("version: " + earlier, "replicas: 0");
+        Waiting.until("no pods", KibanaResource.START, kibana::state, () -> kibana.pods()
+                .isEmpty());
+        assertThat(kibana.await("Stalled", "True", "IncompatibleVersion").getMessage())
+                .contains("Kibana " + newest + " has migrated");
+    }
+
     private static List<String> created(List<Pod> pods) {
         return pods.stream()
                 .map(pod -> pod.getMetadata().getCreationTimestamp())

@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kubernetes.BackgroundReads;
@@ -40,9 +41,23 @@ final class ClusterPoll {
      * What a Kibana needs to know.
      *
      * @param login a user that every node must accept; empty if there is none to check
-     * @param savedObjects whether to look for saved objects
+     * @param savedObjects whether to look for saved objects, also if the version does not depend on them
+     * @param wanted spec.version
+     * @param deployed when it changes, the last answer is not used: a pod may have migrated the saved objects since
      */
-    record Query(Target target, Optional<Login> login, boolean savedObjects) {}
+    record Query(
+            Target target,
+            Optional<Login> login,
+            boolean savedObjects,
+            Optional<ElasticVersion> wanted,
+            DeployedVersion deployed) {
+
+        /** @param lowest the lowest version of a node */
+        boolean needsSavedObjects(ElasticVersion lowest) {
+            ElasticVersion next = wanted.orElse(lowest);
+            return savedObjects || (next.compareTo(lowest) <= 0 && deployed.needsSavedObjects(next));
+        }
+    }
 
     /**
      * The state of the cluster.
@@ -91,12 +106,13 @@ final class ClusterPoll {
         boolean accepted = query.login()
                 .filter(login -> !isAccepted(query.target(), login))
                 .isEmpty();
+        ElasticVersion lowest = Collections.min(versions, ElasticVersion::compareTo);
         return Reply.answer(new State(
                 new TreeSet<>(versions),
-                Collections.frequency(versions, Collections.min(versions, ElasticVersion::compareTo)),
+                Collections.frequency(versions, lowest),
                 health.status() == ClusterHealth.Status.RED,
                 accepted,
-                query.savedObjects() ? savedObjects(query.target()) : Optional.empty()));
+                query.needsSavedObjects(lowest) ? savedObjects(query.target()) : Optional.empty()));
     }
 
     /** Each node loads new users by itself, within about two minutes. */

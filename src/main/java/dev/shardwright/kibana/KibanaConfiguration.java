@@ -26,6 +26,7 @@ import dev.shardwright.kubernetes.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +52,16 @@ record KibanaConfiguration(
         List<Finding> findings,
         List<Finding> obstacles) {
 
-    /** The configuration for this version; empty if Kibana cannot start yet. */
-    Optional<Rendering> of(ElasticVersion version) {
+    /**
+     * The configuration for this version; empty if Kibana cannot start yet.
+     *
+     * @param isHeld whether Kibana keeps this version although another one is wanted
+     */
+    Optional<Rendering> of(ElasticVersion version, boolean isHeld) {
         KibanaSpec spec = view.spec();
-        SettingsRule.problem("spec.config", YmlSettings.flatten(spec.config()).keySet(), Optional.of(version))
+        check("spec.config", SettingsRule.names(spec.config()), version);
+        upgradedFrom(version)
+                .flatMap(from -> PodTemplateRule.problemOfUpgrade(spec.podTemplate(), from, version))
                 .ifPresent(obstacles::add);
         PodTemplateRule.problem(spec.podTemplate()).ifPresent(obstacles::add);
         Map<String, String> secure = secureSettings(version);
@@ -67,6 +74,12 @@ record KibanaConfiguration(
         if (allowed.isEmpty()) {
             return Optional.empty();
         }
+        boolean isOtherWanted = isHeld
+                || !allowed.get().equals(version)
+                || (spec.version() != null && !spec.version().equals(version.toString()));
+        if (isOtherWanted && hasImageOfAnotherVersion(allowed.get())) {
+            return view.unchanged();
+        }
         KibanaInputs inputs = new KibanaInputs(
                 view.kibana(),
                 allowed.get(),
@@ -78,16 +91,39 @@ record KibanaConfiguration(
         return Optional.of(Rendering.of(inputs, view.unchanged(), view.tools().registry()));
     }
 
+    /** A new image that is meant for the next version would upgrade Kibana at once, while the earlier pods still run. */
+    private boolean hasImageOfAnotherVersion(ElasticVersion version) {
+        return view.running().equals(Optional.of(version))
+                && PodTemplateRule.ownImage(view.spec())
+                        .filter(image -> !image.contains(":" + version))
+                        .filter(image -> view.unchanged().stream()
+                                .flatMap(stored -> stored.template().getSpec().getContainers().stream())
+                                .noneMatch(container -> image.equals(container.getImage())))
+                        .isPresent();
+    }
+
+    /** The version that this one replaces; empty if this is no upgrade, or the Deployment already has it. */
+    private Optional<ElasticVersion> upgradedFrom(ElasticVersion version) {
+        return view.deployedVersion()
+                .reached(savedObjects)
+                .or(view::running)
+                .filter(from -> from.compareTo(version) < 0 && !view.running().equals(Optional.of(version)));
+    }
+
+    private void check(String field, Collection<String> names, ElasticVersion version) {
+        upgradedFrom(version)
+                .flatMap(from -> SettingsRule.problemOfUpgrade(field, names, from, version))
+                .or(() -> SettingsRule.problem(field, names, Optional.of(version)))
+                .ifPresent(obstacles::add);
+    }
+
     /**
      * Before an upgrade, a Snapshot is taken: only when nothing else prevents the upgrade, so that it has the latest saved
      * objects. Until then, Kibana keeps its version, or does not start.
      */
     private Optional<ElasticVersion> afterSnapshot(ElasticVersion wanted) {
-        Optional<ElasticVersion> before = view.running()
-                .or(() -> savedObjects.flatMap(SavedObjects::version))
-                .filter(version -> !version.equals(wanted));
-        Optional<Finding> wait = before.flatMap(
-                version -> new UpgradeSnapshot(view.tools().client(), view.kibana()).require(version, wanted));
+        UpgradeSnapshot snapshot = new UpgradeSnapshot(view.tools().client(), view.kibana(), view.lastRollback());
+        Optional<Finding> wait = upgradedFrom(wanted).flatMap(from -> snapshot.require(from, wanted));
         wait.ifPresent(findings::add);
         return wait.isPresent() ? view.running() : Optional.of(wanted);
     }
@@ -103,8 +139,7 @@ record KibanaConfiguration(
                         field + " does not exist in this namespace: create it, or remove it"));
             } else {
                 Map<String, String> texts = NamedSecrets.text(secret.get());
-                SettingsRule.problem(field, texts.keySet(), Optional.of(version))
-                        .ifPresent(obstacles::add);
+                check(field, texts.keySet(), version);
                 // echo adds a line break.
                 texts.forEach((setting, value) -> settings.put(setting, value.replaceAll("[\r\n]+$", "")));
             }

@@ -14,6 +14,7 @@ import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.KibanaConditions;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.LoginRule;
+import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
 import dev.shardwright.kibana.resources.EvictableVolumes;
@@ -94,7 +95,12 @@ final class KibanaReconciliation {
         Optional<Reply<ClusterPoll.State>> answer = target.flatMap(to -> tools.poll()
                 .latest(
                         ResourceID.fromResource(kibana),
-                        new ClusterPoll.Query(to, login.filter(l -> isNew), view.mayNeedKeys() || running.isEmpty()),
+                        new ClusterPoll.Query(
+                                to,
+                                login.filter(l -> isNew),
+                                view.mayNeedKeys() || running.isEmpty(),
+                                ElasticVersion.parse(spec.version()),
+                                view.deployedVersion()),
                         maxAge));
         if (target.isPresent() && answer.isEmpty()) {
             return new Result(Optional.empty(), STEADY); // the answer causes a reconcile
@@ -176,14 +182,16 @@ final class KibanaReconciliation {
         };
     }
 
-    private Optional<ElasticVersion> version(ClusterState state, Optional<ClusterPoll.State> facts) {
+    private VersionRule version(ClusterState state, Optional<ClusterPoll.State> facts) {
         Optional<ElasticVersion> wanted = ElasticVersion.parse(spec.version());
-        VersionRule rule = VersionRule.decide(wanted, state, running, goal(wanted, state));
-        if (running.isEmpty()) {
-            rule = rule.forFirstStart(facts.flatMap(ClusterPoll.State::savedObjects));
-        }
+        VersionRule rule = VersionRule.decide(
+                new VersionRule.Wanted(wanted, PodTemplateRule.ownImage(spec).isPresent()),
+                state,
+                view.deployedVersion(),
+                facts.flatMap(ClusterPoll.State::savedObjects),
+                goal(wanted, state));
         rule.finding().map(why -> withProgress(why, facts)).ifPresent(findings::add);
-        return rule.version();
+        return rule;
     }
 
     private static Finding withProgress(Finding why, Optional<ClusterPoll.State> facts) {
@@ -210,13 +218,13 @@ final class KibanaReconciliation {
 
     /** Writes the configuration and the Deployment. Returns the configuration that the pods are to have. */
     private Optional<Rendering> configure(
-            Optional<ElasticVersion> version,
+            VersionRule rule,
             KibanaCluster cluster,
             Optional<Target> target,
             Optional<Login> login,
             Optional<Login> before,
             Optional<ClusterPoll.State> facts) {
-        if (version.isEmpty()) {
+        if (rule.version().isEmpty()) {
             return Optional.empty();
         }
         List<Finding> obstacles = new ArrayList<>();
@@ -236,7 +244,7 @@ final class KibanaReconciliation {
                         facts.flatMap(ClusterPoll.State::savedObjects),
                         findings,
                         obstacles)
-                .of(version.get());
+                .of(rule.version().get(), rule.finding().isPresent());
         findings.addAll(obstacles);
         next.flatMap(this::deploy).ifPresent(findings::add);
         return next;
@@ -247,8 +255,9 @@ final class KibanaReconciliation {
                 .filter(version -> view.rollout().mustStopFirst(version, running))
                 .isPresent();
         Optional<Secret> before = view.own(Secret.class, KibanaNames.config(view.name()));
+        Deployment deployment = KibanaObjects.deployment(kibana, next, stopFirst, view.lastRollback(next.version()));
         return view.apply(Secret.class, next.config(kibana, before, view.rollout()))
-                .or(() -> view.apply(Deployment.class, KibanaObjects.deployment(kibana, next, stopFirst)));
+                .or(() -> view.apply(Deployment.class, deployment));
     }
 
     private KibanaStatus status(Optional<Rendering> current, Optional<Finding> noAnswer) {

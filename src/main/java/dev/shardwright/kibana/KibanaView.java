@@ -5,8 +5,10 @@ import dev.shardwright.api.SecretRef;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
+import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.Rollout;
+import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kibana.resources.Rendering;
 import dev.shardwright.kubernetes.ApplyFailure;
 import dev.shardwright.kubernetes.DesiredObject;
@@ -101,6 +103,24 @@ record KibanaView(
         return deployment()
                 .flatMap(found -> Rendering.version(found.getSpec().getTemplate()))
                 .or(() -> deployed.flatMap(Rendering::version));
+    }
+
+    DeployedVersion deployedVersion() {
+        return DeployedVersion.of(running(), rollout, spec().replicas());
+    }
+
+    /** Identifies the last change to an earlier version; empty if there was none. */
+    Optional<String> lastRollback() {
+        return deployment().flatMap(found -> Labels.annotation(found, KibanaObjects.ROLLBACK));
+    }
+
+    /** The same after a change to this version. */
+    Optional<String> lastRollback(Optional<ElasticVersion> next) {
+        boolean isEarlier = next.flatMap(version -> running().filter(now -> version.compareTo(now) < 0))
+                .isPresent();
+        return isEarlier
+                ? deployment().map(found -> String.valueOf(found.getMetadata().getGeneration()))
+                : lastRollback();
     }
 
     /** Why Kubernetes does not create pods, for example because of a quota. */

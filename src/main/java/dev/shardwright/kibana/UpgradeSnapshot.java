@@ -17,12 +17,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The Snapshot of the saved objects before an upgrade. It has no owner, so it stays when the Kibana is deleted. Upgrades are
  * rare: the API server is asked, and there is no cache.
+ *
+ * @param rollback identifies the last change to an earlier version; empty if there was none
  */
-record UpgradeSnapshot(KubernetesClient client, Kibana kibana) {
+record UpgradeSnapshot(KubernetesClient client, Kibana kibana, Optional<String> rollback) {
 
     /** Creates the Snapshot if it is needed. Returns why the upgrade must wait; empty if it can begin. */
     Optional<Finding> require(ElasticVersion from, ElasticVersion to) {
@@ -53,10 +56,12 @@ record UpgradeSnapshot(KubernetesClient client, Kibana kibana) {
         };
     }
 
-    /** Another Kibana of the same name has another Snapshot. */
+    /** Another Kibana of the same name has another Snapshot. So has the same upgrade after a rollback. */
     private String name(ElasticVersion from, ElasticVersion to) {
-        return kibana.getMetadata().getName() + "-before-" + to + "-"
-                + Digest.shortOf(List.of(kibana.getMetadata().getUid(), from.toString()));
+        List<String> upgrade = Stream.concat(
+                        Stream.of(kibana.getMetadata().getUid(), from.toString()), rollback.stream())
+                .toList();
+        return kibana.getMetadata().getName() + "-before-" + to + "-" + Digest.shortOf(upgrade);
     }
 
     private void create(String name, String repository) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -153,6 +154,112 @@ class KibanaApiServerTest extends OperatorTest {
         patiently().until(() -> live().getStatus().version().equals("9.5.0"));
         patiently().until(() -> deployment().getSpec().getStrategy().getType().equals("RollingUpdate"));
         assertThat(snapshots()).hasSize(1);
+    }
+
+    @Test
+    void aKibanaThatStayedBehindGoesThroughTheLastMinorVersion() {
+        repository();
+        runs("8.15.0", "version: 8.15.0");
+        upgradeCluster("9.5.0");
+        becomes("Stalled", "True IncompatibleVersion");
+
+        apply("");
+        patiently().until(() -> !image().endsWith(":8.15.0"));
+        assertThat(image()).endsWith(":8.19.19");
+        assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
+        deletePods();
+        becomes("Reconciling", "True IntermediateVersion");
+
+        migratedBy("8.19.19"); // a migration adds its alias before it has finished
+        startPod("2", "running: {}");
+        becomes("Reconciling", "True Starting");
+        assertThat(image()).endsWith(":8.19.19");
+
+        deletePods();
+        startPod("3");
+        patiently().until(() -> image().endsWith(":9.5.0"));
+        assertThat(snapshots()).hasSize(2);
+    }
+
+    @Test
+    void aVersionThatNeverRanIsTakenBackAndTheNextUpgradeHasANewSnapshot() {
+        repository();
+        runs("8.19.21", "");
+        upgradeCluster("9.5.0");
+        patiently().until(() -> image().endsWith(":9.5.0"));
+        deletePods();
+        startPod("2", "waiting: {reason: ImagePullBackOff}");
+
+        apply("version: 8.19.21");
+        patiently().until(() -> image().endsWith(":8.19.21"));
+        assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
+        deletePods();
+        startPod("3");
+        becomes("Reconciling", "False Done");
+        becomes("Stalled", "False NoActionNeeded");
+        assertThat(snapshots()).hasSize(1);
+
+        apply("");
+        patiently().until(() -> image().endsWith(":9.5.0"));
+        assertThat(snapshots()).as("users have saved objects since the first one").hasSize(2);
+    }
+
+    /** As docs/kibana.md says: stop Kibana, restore its feature, and set the earlier version. */
+    @Test
+    void goesBackAfterTheSavedObjectsWereRestored() {
+        runs("9.5.0", "");
+        apply("replicas: 0\nversion: 8.19.21");
+        deletePods();
+        becomes("Stalled", "True IncompatibleVersion");
+        assertThat(image()).endsWith(":9.5.0");
+
+        migratedBy("8.19.21");
+        apply("version: 8.19.21");
+        patiently().until(() -> image().endsWith(":8.19.21"));
+    }
+
+    /** An earlier operator has written this Deployment. */
+    @Test
+    void aVersionThatRefusesTheSavedObjectsIsReplacedByOneThatMigratesThem() {
+        runs("9.5.0", "");
+        deletePods();
+        migratedBy("8.15.0");
+        startPod("2", "terminated: {exitCode: 1, message: 'FATAL  Error: Kibana 8.15.0 deployment detected.'}");
+
+        patiently().until(() -> image().endsWith(":8.19.19"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "7.17.29 | 8.19.21 | config: {xpack.security.enabled: true} | `xpack.security.enabled`",
+                "8.19.21 | 9.5.0 | config: {xpack.actions.customHostSettings: [{ssl: {rejectUnauthorized: false}}]}"
+                        + " | ssl.verificationMode",
+                "7.17.29 | 8.19.21 | podTemplate: {spec: {containers: [{name: kibana, env: [{name:"
+                        + " XPACK_SPACES_ENABLED, value: 'false'}]}]}} | XPACK_SPACES_ENABLED"
+            })
+    void aRemovedSettingIsRefusedBeforeThePodsStop(String from, String to, String field, String message) {
+        runs(from, field);
+        PodTemplateSpec template = deployment().getSpec().getTemplate();
+        upgradeCluster(to);
+        patiently().until(() -> !image().endsWith(from) || condition("Stalled").getStatus().equals("True"));
+
+        assertThat(deployment().getSpec().getTemplate()).isEqualTo(template);
+        becomes("Stalled", "True ConfigRefused");
+        assertThat(condition("Stalled").getMessage()).contains(message);
+    }
+
+    @Test
+    void theImageOfTheNextVersionWaitsWithItsVersion() {
+        runs("8.19.21", "version: 8.19.21\nimage: mine:8.19.21");
+        apply("version: 9.5.0\nimage: mine:9.5.0");
+        becomes("Stalled", "True NewerThanCluster");
+        assertThat(image()).isEqualTo("mine:8.19.21");
+
+        upgradeCluster("9.5.0");
+        patiently().until(() -> image().equals("mine:9.5.0"));
+        assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
     }
 
     /** K5: the status explains the problem, and running pods do not change. */
@@ -362,6 +469,21 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(deployment().getMetadata().getGeneration()).isEqualTo(1);
     }
 
+    /** A cluster of this version, and a Kibana that is ready and has saved objects. */
+    private void runs(String version, String fields) {
+        search.version.set(version);
+        apply(fields);
+        patiently().until(() -> deployment() != null);
+        migratedBy(version);
+        startPod("1");
+        becomes("Ready", "True Available");
+    }
+
+    private void migratedBy(String version) {
+        search.change(c -> c.indices.keySet().removeIf(name -> name.startsWith(".kibana")));
+        savedObjects(".kibana_7.17.0_001", ".kibana", ".kibana_" + version);
+    }
+
     private void savedObjects(String name, String... aliases) {
         FakeIndex index = new FakeIndex(name, name, 1, Map.of());
         List.of(aliases).forEach(alias -> index.aliases.put(alias, false));
@@ -460,6 +582,26 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     private void startPod(String suffix) {
+        startPod(
+                suffix,
+                new PodStatusBuilder()
+                        .addNewCondition()
+                        .withType("Ready")
+                        .withStatus("True")
+                        .endCondition()
+                        .build());
+    }
+
+    /** A pod that is not ready, with this state of its container. */
+    private void startPod(String suffix, String state) {
+        startPod(
+                suffix,
+                io.fabric8.kubernetes.client.utils.Serialization.unmarshal(
+                        "containerStatuses: [{name: kibana, ready: false, restartCount: 0, state: {" + state + "}}]",
+                        PodStatus.class));
+    }
+
+    private void startPod(String suffix, PodStatus status) {
         var template = deployment().getSpec().getTemplate();
         Pod pod = client.resource(new PodBuilder()
                         .withNewMetadata()
@@ -471,12 +613,7 @@ class KibanaApiServerTest extends OperatorTest {
                         .withSpec(template.getSpec())
                         .build())
                 .create();
-        pod.setStatus(new PodStatusBuilder()
-                .addNewCondition()
-                .withType("Ready")
-                .withStatus("True")
-                .endCondition()
-                .build());
+        pod.setStatus(status);
         client.resource(pod).updateStatus();
     }
 

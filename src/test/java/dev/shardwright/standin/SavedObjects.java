@@ -29,7 +29,10 @@ final class SavedObjects {
         this.encryption = encryption;
     }
 
-    /** Creates the index, or migrates the index of an older version. Kibana exits if a newer version has used it. */
+    /**
+     * Creates the index, or migrates the index of an older version. Kibana exits if a newer version has used it, or one that is
+     * too old.
+     */
     void migrate() throws IOException {
         String own = ALIAS + "_" + version;
         Optional<Map.Entry<String, JsonNode>> current = good(elasticsearch.send("GET", "/" + ALIAS + "*/_alias", null))
@@ -51,6 +54,12 @@ final class SavedObjects {
                     1,
                     "Unable to complete saved object migrations for the [" + ALIAS + "] index: The " + ALIAS
                             + " alias is pointing to a newer version of Kibana: v" + versions.last());
+        }
+        if (version.isAtLeast(9, 0) && !versions.last().isAtLeast(8, 18)) {
+            throw new Fatal(
+                    1,
+                    "Kibana " + versions.last() + " deployment detected. Please upgrade to Kibana 8.18.0 or newer before"
+                            + " upgrading to 9.x series.");
         }
         if (!versions.contains(version)) {
             Map<String, String> alias = Map.of("index", current.get().getKey(), "alias", own);

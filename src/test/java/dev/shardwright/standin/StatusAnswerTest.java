@@ -65,12 +65,15 @@ class StatusAnswerTest {
     }
 
     @ParameterizedTest(name = "Kibana {0} with a node {1}: {2}")
-    @DisplayName("a node must have the same major version and no older minor version")
+    @DisplayName("a node must not be older, and only the last minor versions accept the next major one")
     @CsvSource({
         "8.19.21, 8.19.4, true",
         "8.18.0, 8.19.0, true",
         "8.19.0, 8.18.9, false",
-        "8.19.21, 9.5.3, false",
+        "8.17.0, 9.5.3, false",
+        "8.19.21, 9.5.3, true",
+        "7.17.29, 8.19.21, true",
+        "7.17.29, 9.5.3, false",
         "9.5.3, 8.19.21, false",
     })
     void nodes(String kibana, String node, boolean works) {

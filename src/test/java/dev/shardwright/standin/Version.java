@@ -17,9 +17,13 @@ record Version(int major, int minor, int patch) implements Comparable<Version> {
         return compareTo(new Version(otherMajor, otherMinor, 0)) >= 0;
     }
 
-    /** Whether a Kibana of this version works with such a node: the same major version, and no older minor version. */
+    /**
+     * Whether a Kibana of this version works with such a node: the same major version, and no older minor version. 7.17, 8.18
+     * and 8.19 also accept the next major version.
+     */
     boolean worksWith(Version node) {
-        return node.major == major && node.minor >= minor;
+        boolean isLast = (major == 7 && minor >= 17) || (major == 8 && minor >= 18);
+        return (node.major == major && node.minor >= minor) || (isLast && node.major == major + 1);
     }
 
     @Override

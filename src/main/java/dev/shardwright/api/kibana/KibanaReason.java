@@ -18,6 +18,10 @@ public enum KibanaReason implements Reason {
             "False",
             "the cluster is being upgraded. Kibana gets the new version when all nodes have it",
             "wait, or see the plan of the ElasticCluster"),
+    IntermediateVersion(
+            "False",
+            "the wanted version cannot migrate the saved objects directly, so Kibana first runs a version between them",
+            "wait. If your registry lacks that image, see [Versions](kibana.md#versions)"),
     TakingSnapshot(
             "False",
             "before an upgrade of Kibana, a Snapshot saves its saved objects",
@@ -61,7 +65,8 @@ public enum KibanaReason implements Reason {
             "upgrade the cluster first, or remove `spec.version`: then Kibana follows the cluster"),
     IncompatibleVersion(
             true,
-            "`spec.version` is too old for the cluster, or lower than the version that has migrated the saved objects",
+            "`spec.version` is too old for the cluster, or lower than the version that has migrated the saved objects,"
+                    + " or Kibana does not support this upgrade",
             "use the version in the message"),
     SnapshotFailed(
             true,

@@ -59,7 +59,8 @@ public record KibanaSpec(
                 message = "version is not supported: use 7.17.x, 8.x.y or 9.x.y, for example 9.5.3")
         @JsonPropertyDescription(
                 "Version of Kibana, for example 9.5.3. It cannot be newer than the cluster, and needs the same major"
-                        + " version. Default: the version of the cluster; after an upgrade of the cluster, the new one as"
+                        + " version; an existing Kibana can also have 7.17 with 8.x, and 8.18 or 8.19 with 9.x."
+                        + " Default: the version of the cluster; after an upgrade of the cluster, the new one as"
                         + " soon as all nodes have it.")
         String version,
 

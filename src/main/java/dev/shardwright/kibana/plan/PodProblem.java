@@ -149,6 +149,13 @@ record PodProblem(Pod pod, Instant now) {
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream()));
     }
 
+    boolean isRunning() {
+        return containers()
+                .filter(container -> KibanaNames.CONTAINER.equals(container.getName()))
+                .map(ContainerStatus::getState)
+                .anyMatch(state -> state != null && state.getRunning() != null);
+    }
+
     Optional<PodCondition> condition(String type) {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> status.getConditions().stream())

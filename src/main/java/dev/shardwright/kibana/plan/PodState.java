@@ -14,6 +14,7 @@ import java.util.Optional;
  *
  * @param revision the revision of its configuration
  * @param ready whether it answers requests
+ * @param running whether the process of Kibana runs, ready or not
  * @param leaving whether it is being deleted. It can still answer requests
  * @param problem why it does not start
  * @param readySince when it became ready
@@ -23,6 +24,7 @@ public record PodState(
         Optional<ElasticVersion> version,
         String revision,
         boolean ready,
+        boolean running,
         boolean leaving,
         Optional<Finding> problem,
         Optional<Instant> readySince,
@@ -38,6 +40,7 @@ public record PodState(
                 ElasticVersion.parse(annotations.get(Labels.VERSION)),
                 annotations.getOrDefault(Labels.REVISION, ""),
                 ready.isPresent(),
+                problem.isRunning(),
                 leaving,
                 ready.isPresent() || leaving ? Optional.empty() : problem.find(),
                 ready.flatMap(c -> Timestamps.parse(c.getLastTransitionTime())),

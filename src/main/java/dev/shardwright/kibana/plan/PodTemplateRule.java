@@ -1,10 +1,12 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.cluster.resources.TemplateOverlay;
+import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Names;
-import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +36,38 @@ public final class PodTemplateRule {
                     KibanaReason.InvalidPodTemplate,
                     FIELD + "`" + label.get() + "` is set by the operator. Remove it"));
         }
-        List<String> variables = Stream.ofNullable(template.getSpec())
-                .flatMap(pod -> Stream.ofNullable(pod.getContainers()).flatMap(List::stream))
-                .filter(container -> KibanaNames.CONTAINER.equals(container.getName()))
+        return SettingsRule.problemOfVariables("spec.podTemplate", variables(podTemplate));
+    }
+
+    /** The environment variables for settings that an upgrade would remove. */
+    public static Optional<Finding> problemOfUpgrade(
+            Map<String, Object> podTemplate, ElasticVersion from, ElasticVersion to) {
+        return SettingsRule.problemOfVariablesInUpgrade("spec.podTemplate", variables(podTemplate), from, to);
+    }
+
+    /** The image that a user has chosen, in the podTemplate or in spec.image. */
+    public static Optional<String> ownImage(KibanaSpec spec) {
+        return kibana(spec.podTemplate())
+                .flatMap(container -> Stream.ofNullable(container.getImage()))
+                .findFirst()
+                .or(() -> Optional.ofNullable(spec.image()));
+    }
+
+    private static List<String> variables(Map<String, Object> podTemplate) {
+        return kibana(podTemplate)
                 .flatMap(container -> Stream.ofNullable(container.getEnv()).flatMap(List::stream))
-                .map(EnvVar::getName)
+                .flatMap(variable -> Stream.ofNullable(variable.getName()))
                 .toList();
-        return SettingsRule.problemOfVariables("spec.podTemplate", variables);
+    }
+
+    /** The container of Kibana; none if the template is not valid. */
+    private static Stream<Container> kibana(Map<String, Object> podTemplate) {
+        if (TemplateOverlay.problem(podTemplate).isPresent()) {
+            return Stream.empty();
+        }
+        return Stream.ofNullable(
+                        TemplateOverlay.merge(new PodTemplateSpec(), podTemplate).getSpec())
+                .flatMap(pod -> Stream.ofNullable(pod.getContainers()).flatMap(List::stream))
+                .filter(container -> KibanaNames.CONTAINER.equals(container.getName()));
     }
 }

@@ -1,26 +1,27 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.kibana.plan.RemovedSettings.Removed;
 import dev.shardwright.kubernetes.ElasticVersion;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The settings of Kibana that users cannot set, each with what to use instead. Kibana itself refuses settings that it does
- * not know, and then it does not start. The settings that a new major version has removed are known here, so that an upgrade
- * does not stop Kibana.
+ * not know, and then it does not start. {@link RemovedSettings} are refused here, so that an upgrade does not stop Kibana.
  */
 public final class SettingsRule {
     private static final SortedMap<String, String> OWNED = new TreeMap<>();
-    private static final SortedMap<String, String> REMOVED_IN_8 = new TreeMap<>();
     private static final String USER =
             "the operator creates the user; for an external cluster, use credentialsSecretName";
     private static final String KEYS = "use encryptionKeysSecretName";
-    private static final String LOGGING = "use logging.appenders, logging.loggers and logging.root";
 
     static {
         OWNED.put("server.port", "it is 5601");
@@ -41,22 +42,6 @@ public final class SettingsRule {
         OWNED.put("elasticsearch.ssl.verificationMode", "certificates are always verified");
         OWNED.put("path.data", "it is a volume of the pod");
         KeysRule.NAMES.forEach(name -> OWNED.put(name, KEYS));
-
-        REMOVED_IN_8.put("elasticsearch.logQueries", LOGGING);
-        REMOVED_IN_8.put("elasticsearch.preserveHost", "it has had no effect before");
-        REMOVED_IN_8.put("elasticsearch.startupTimeout", "it has had no effect before");
-        REMOVED_IN_8.put("kibana.index", "use several clusters, or spaces of Kibana");
-        REMOVED_IN_8.put("logging.dest", LOGGING);
-        REMOVED_IN_8.put("logging.events", LOGGING);
-        REMOVED_IN_8.put("logging.filter", LOGGING);
-        REMOVED_IN_8.put("logging.json", LOGGING);
-        REMOVED_IN_8.put("logging.quiet", LOGGING);
-        REMOVED_IN_8.put("logging.rotate", LOGGING);
-        REMOVED_IN_8.put("logging.silent", LOGGING);
-        REMOVED_IN_8.put("logging.timezone", LOGGING);
-        REMOVED_IN_8.put("logging.verbose", LOGGING);
-        REMOVED_IN_8.put("server.xsrf.whitelist", "use server.xsrf.allowlist");
-        REMOVED_IN_8.put("xpack.security.authProviders", "use xpack.security.authc.providers");
     }
 
     private SettingsRule() {}
@@ -92,22 +77,80 @@ public final class SettingsRule {
                                 + setting.getKey() + "`, which the operator sets. Remove it: " + setting.getValue()));
     }
 
-    private static String variable(String setting) {
+    /**
+     * The settings that an upgrade would remove, all at once. All pods stop for an upgrade, so Kibana must not be the first to
+     * refuse them.
+     *
+     * @param names their names with dots
+     */
+    public static Optional<Finding> problemOfUpgrade(
+            String field, Collection<String> names, ElasticVersion from, ElasticVersion to) {
+        return removed(field, names, RemovedSettings::setting, from, to);
+    }
+
+    /** The same for environment variables. */
+    static Optional<Finding> problemOfVariablesInUpgrade(
+            String field, Collection<String> variables, ElasticVersion from, ElasticVersion to) {
+        return removed(field, variables, RemovedSettings::variable, from, to);
+    }
+
+    private static Optional<Finding> removed(
+            String field,
+            Collection<String> names,
+            Function<String, Optional<Removed>> lookup,
+            ElasticVersion from,
+            ElasticVersion to) {
+        List<String> problems = names.stream()
+                .distinct()
+                .sorted()
+                .flatMap(name -> lookup
+                        .apply(name)
+                        .filter(removed -> from.major() < removed.major() && removed.major() <= to.major())
+                        .map(removed -> gone(name, removed, to))
+                        .stream())
+                .toList();
+        return problems.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(KibanaReason.ConfigRefused, field + ": " + String.join(". ", problems)));
+    }
+
+    /** The names of the settings in spec.config, also of those in the entries of lists. */
+    public static List<String> names(Map<String, Object> config) {
+        List<String> names = new ArrayList<>();
+        config.forEach((name, value) -> addNames(name, value, names));
+        return names;
+    }
+
+    private static void addNames(String name, Object value, List<String> names) {
+        if (value instanceof Map<?, ?> nested && !nested.isEmpty()) {
+            nested.forEach((key, inner) -> addNames(name + "." + key, inner, names));
+        } else if (value instanceof List<?> entries && !entries.isEmpty()) {
+            entries.forEach(entry -> addNames(name, entry, names));
+        } else if (value != null) {
+            names.add(name);
+        }
+    }
+
+    static String variable(String setting) {
         return setting.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
-    private static Optional<String> why(String name, Optional<ElasticVersion> version) {
-        return of(OWNED, name)
-                .map(instead -> "`" + name + "` is set by the operator. Remove it: " + instead)
-                .or(() -> version.filter(v -> v.atLeast(8, 0)).flatMap(v -> of(REMOVED_IN_8, name)
-                        .map(instead -> "Kibana " + v + " does not have the setting `" + name
-                                + "` any more. Remove it: " + instead)));
+    static boolean isAtOrBelow(String name, String setting) {
+        return name.equals(setting) || name.startsWith(setting + ".");
     }
 
-    private static Optional<String> of(Map<String, String> settings, String name) {
-        return settings.entrySet().stream()
-                .filter(setting -> name.equals(setting.getKey()) || name.startsWith(setting.getKey() + "."))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    private static Optional<String> why(String name, Optional<ElasticVersion> version) {
+        return OWNED.entrySet().stream()
+                .filter(setting -> isAtOrBelow(name, setting.getKey()))
+                .findFirst()
+                .map(setting -> "`" + name + "` is set by the operator. Remove it: " + setting.getValue())
+                .or(() -> version.flatMap(v -> RemovedSettings.setting(name)
+                        .filter(removed -> removed.always() && removed.major() <= v.major())
+                        .map(removed -> gone(name, removed, v))));
+    }
+
+    private static String gone(String name, Removed removed, ElasticVersion version) {
+        return "Kibana " + version + " does not have the setting `" + name + "` any more. Remove it: "
+                + removed.instead();
     }
 }

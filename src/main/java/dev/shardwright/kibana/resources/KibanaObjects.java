@@ -17,9 +17,13 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategyBuilder;
 import java.util.Map;
+import java.util.Optional;
 
 /** Creates the Kubernetes objects of a Kibana. Their names: {@link KibanaNames}. */
 public final class KibanaObjects {
+    /** Annotation on the Deployment: its generation when it last got an earlier version. */
+    public static final String ROLLBACK = Names.GROUP + "/last-rollback";
+
     private static final int OLD_REPLICA_SETS = 2;
 
     private KibanaObjects() {}
@@ -70,13 +74,17 @@ public final class KibanaObjects {
      * The Deployment. Its annotation shows whether the stored configuration is still the one from which it was created.
      *
      * @param stopFirst whether all pods are stopped before new ones start
+     * @param rollback the value of {@link #ROLLBACK}
      */
-    public static Deployment deployment(Kibana kibana, Rendering configuration, boolean stopFirst) {
+    public static Deployment deployment(
+            Kibana kibana, Rendering configuration, boolean stopFirst, Optional<String> rollback) {
         return new DeploymentBuilder()
                 .withMetadata(Ownership.metadata(
                                 kibana,
                                 KibanaNames.deployment(kibana.getMetadata().getName()))
                         .addToAnnotations(Labels.CONFIGURATION, configuration.digest())
+                        .addToAnnotations(
+                                rollback.map(value -> Map.of(ROLLBACK, value)).orElse(Map.of()))
                         .build())
                 .withNewSpec()
                 .withReplicas(kibana.getSpec().replicas())

@@ -32,7 +32,8 @@ class VersionRuleTest {
         ",       8.19.21 9.5.0,  8.19.21, ,      8.19.21, WaitingForVersion",
         ",       9.5.0,          8.19.21, ,      9.5.0,   ",
         "9.5.0,  8.19.21,        8.19.21, ,      8.19.21, NewerThanCluster",
-        "8.19.21,9.5.0,          8.19.21, ,      8.19.21, IncompatibleVersion",
+        "8.19.21,9.5.0,          8.19.21, ,      8.19.21, ",
+        "8.17.0, 9.5.0,          8.17.0,  ,      8.17.0,  IncompatibleVersion",
         // No downgrade
         "8.18.0, 8.19.21,        8.19.21, ,      8.19.21, IncompatibleVersion",
         ",       8.19.20,        8.19.21, ,      8.19.21, IncompatibleVersion"
@@ -44,7 +45,7 @@ class VersionRuleTest {
                         .map(v -> ElasticVersion.parse(v).orElseThrow())
                         .collect(Collectors.toCollection(TreeSet::new)),
                 false);
-        VersionRule decision = VersionRule.decide(
+        VersionRule decision = decide(
                 ElasticVersion.parse(wanted), cluster, ElasticVersion.parse(running), ElasticVersion.parse(goal));
         assertThat(decision.version()).isEqualTo(ElasticVersion.parse(version));
         assertThat(decision.finding().map(Finding::reason)).isEqualTo(Optional.ofNullable(reason));
@@ -53,7 +54,7 @@ class VersionRuleTest {
     @Test
     void doesNotStartWithoutAnAnswer() {
         Finding why = new Finding(KibanaReason.WaitingForCluster, "ElasticCluster es has not formed yet");
-        assertThat(VersionRule.decide(
+        assertThat(decide(
                         version("8.19.21"), new ClusterState.Unknown(why), Optional.empty(), Optional.empty()))
                 .isEqualTo(new VersionRule(Optional.empty(), Optional.of(why)));
     }
@@ -61,7 +62,7 @@ class VersionRuleTest {
     @Test
     void unavailableClusterChangesNothing() {
         Finding why = new Finding(KibanaReason.ElasticsearchUnavailable, "Elasticsearch does not answer");
-        assertThat(VersionRule.decide(
+        assertThat(decide(
                         version("9.5.0"), new ClusterState.Unknown(why), version("8.19.21"), Optional.empty()))
                 .isEqualTo(new VersionRule(version("8.19.21"), Optional.empty()));
     }
@@ -70,12 +71,27 @@ class VersionRuleTest {
     void redClusterDelaysOnlyTheFirstStart() {
         var red = new ClusterState.Answers(
                 new TreeSet<>(java.util.Set.of(version("8.19.21").orElseThrow())), true);
-        assertThat(VersionRule.decide(Optional.empty(), red, Optional.empty(), Optional.empty())
+        assertThat(decide(Optional.empty(), red, Optional.empty(), Optional.empty())
                         .version())
                 .isEmpty();
-        assertThat(VersionRule.decide(Optional.empty(), red, version("8.19.21"), Optional.empty())
+        assertThat(decide(Optional.empty(), red, version("8.19.21"), Optional.empty())
                         .version())
                 .isEqualTo(version("8.19.21"));
+    }
+
+    /** A Kibana that is ready, or a new one in a cluster without saved objects. */
+    private static VersionRule decide(
+            Optional<ElasticVersion> wanted,
+            ClusterState cluster,
+            Optional<ElasticVersion> running,
+            Optional<ElasticVersion> goal) {
+        return VersionRule.decide(
+                new VersionRule.Wanted(wanted, false),
+                cluster,
+                new DeployedVersion(
+                        running, running.isPresent() ? DeployedVersion.Pods.Ready : DeployedVersion.Pods.Pending),
+                Optional.of(new SavedObjects(running.isPresent(), running, false)),
+                goal);
     }
 
     private static Optional<ElasticVersion> version(String text) {
