@@ -95,7 +95,9 @@ final class LifecycleStory extends LifecycleWorld {
                 }
             }
             case 5 -> {
-                if (cluster.streams.stream().noneMatch(stream -> stream.name().equals("app-logs"))) {
+                // A data stream is selected with all of its indices, whatever their names are.
+                if (name.startsWith("app-2")
+                        && cluster.streams.stream().noneMatch(s -> s.name().equals("app-logs"))) {
                     index.rollover = Optional.of(Instant.parse(date.replace(".", "-") + "T12:00:00Z"));
                     cluster.streams.add(new DataStreamInfo("app-logs", List.of(name, add(WRITE_INDEX, 1).name)));
                 }
