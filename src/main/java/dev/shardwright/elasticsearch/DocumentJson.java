@@ -22,12 +22,15 @@ final class DocumentJson {
     private DocumentJson() {}
 
     /** Requests only the keys, because the size of the documents is not known. */
-    static String sampleQuery(int size) {
+    static String sampleQuery(int size, boolean bySequenceNumber) {
         ObjectNode search = JsonNodeFactory.instance.objectNode();
         search.put("size", size).put("_source", false).put("track_total_hits", false);
         ObjectNode score = search.putObject("query").putObject("function_score");
         score.putObject("query").putObject("match_all");
-        score.putObject("random_score").put("seed", SEED).put("field", "_seq_no");
+        ObjectNode random = score.putObject("random_score");
+        if (bySequenceNumber) {
+            random.put("seed", SEED).put("field", "_seq_no");
+        }
         score.put("boost_mode", "replace");
         return search.toString();
     }
@@ -73,6 +76,9 @@ final class DocumentJson {
             private static final String NO_VERSION = "the version of a document is missing";
 
             Document of(DocumentKey key) {
+                if (sequenceNumber.isEmpty() && primaryTerm.isEmpty()) {
+                    return new Document(key, Document.NO_SEQUENCE_NUMBER, 0, CanonicalJson.hash(source.orElseThrow()));
+                }
                 return new Document(
                         key,
                         sequenceNumber.orElseThrow(() -> new MalformedAnswerException(NO_VERSION)),

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -184,7 +185,9 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
      */
     @Override
     public Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
-        if (restore.indices().isEmpty()) {
+        if (restore.indices().isEmpty()
+                && !restore.globalState()
+                && NO_FEATURES.containsAll(restore.featureStates())) {
             return Reply.failure(
                     FailureKind.UNEXPECTED,
                     "The request was not sent: a restore without indices would restore all of them.");
@@ -202,7 +205,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
 
     private Reply<Outcome<Done>> startRestore(
             String repository, String snapshot, NewRestore wanted, List<String> features) {
-        Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
+        Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> hasStarted(es.snapshot()
                 .restore(restore -> {
                     wanted.renaming().ifPresent(name -> restore.renamePattern(name.pattern())
                             .renameReplacement(name.replacement()));
@@ -215,18 +218,23 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
                     return restore.repository(repository)
                             .snapshot(snapshot)
                             .waitForCompletion(false)
-                            .indices(wanted.indices())
+                            .indices(wanted.indices().isEmpty() ? NO_INDICES : wanted.indices())
                             .ignoreUnavailable(false)
                             .partial(wanted.partial())
                             .includeAliases(wanted.aliases())
                             .includeGlobalState(wanted.globalState());
-                })
-                .accepted());
+                })));
         return ask(
                 Kind.SLOW,
                 request,
                 Stream.concat(Stream.of(repository, snapshot), wanted.indices().stream())
                         .toArray(String[]::new));
+    }
+
+    /** A restore without shards has ended at once, and the server answers with its result. */
+    private static boolean hasStarted(RestoreResponse answer) {
+        return Boolean.TRUE.equals(answer.accepted())
+                || (answer.snapshot() != null && answer.snapshot().indices().isEmpty());
     }
 
     /** The filter removes an empty list. Only the answer without it shows that there are no templates. */

@@ -344,16 +344,24 @@ abstract sealed class HttpIndices implements IndexApi permits HttpLifecycle {
         return (long) health.activeShards() + health.initializingShards() + health.unassignedShards();
     }
 
+    /** An index with {@code index.disable_sequence_numbers} refuses the first search. */
     @Override
     public Reply<Outcome<List<Document>>> sample(String index, int size) {
-        String path = path(index) + "/_search?allow_partial_search_results=false";
-        Optional<String> search = Optional.of(DocumentJson.sampleQuery(size));
         return Outcome.then(
-                ask(
-                        Kind.SLOW,
-                        Request.post(path, search, DocumentJson.Sampled.class, sampled -> sampled.of(index)),
-                        index),
+                keys(index, DocumentJson.sampleQuery(size, true))
+                        .then(outcome -> outcome instanceof Refused<List<DocumentKey>>(var why)
+                                        && why.type().equals("search_phase_execution_exception")
+                                ? keys(index, DocumentJson.sampleQuery(size, false))
+                                : Reply.answer(outcome)),
                 keys -> read(index, keys));
+    }
+
+    private Reply<Outcome<List<DocumentKey>>> keys(String index, String search) {
+        String path = path(index) + "/_search?allow_partial_search_results=false";
+        return ask(
+                Kind.SLOW,
+                Request.post(path, Optional.of(search), DocumentJson.Sampled.class, sampled -> sampled.of(index)),
+                index);
     }
 
     @Override

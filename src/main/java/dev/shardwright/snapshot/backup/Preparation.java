@@ -8,6 +8,7 @@ import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.selection.Expressions;
 import dev.shardwright.snapshot.selection.Selection;
+import dev.shardwright.snapshot.selection.WarmIndices;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import dev.shardwright.snapshot.verification.Counted;
@@ -91,6 +92,9 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
                     "spec.indices: these do not exist: " + String.join(", ", selection.missing())
                             + ". Create a new Snapshot without them, or with ignoreUnavailable: true");
         }
+        WarmIndices.in(selection.indices()).snapshotProblem().ifPresent(why -> {
+            throw new FailedException(SnapshotReason.WarmIndices, why);
+        });
         return selection;
     }
 

@@ -1,10 +1,13 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.selection.MemberNames;
 import dev.shardwright.snapshot.selection.Selection;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
@@ -14,9 +17,14 @@ import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import dev.shardwright.snapshot.verification.Sample;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Creates the counts of a snapshot before and after it is taken. It has no side effects. */
 final class SnapshotCounts {
@@ -49,7 +57,7 @@ final class SnapshotCounts {
             indices.put(index.name(), count.from(origins.get(index.name())));
         }
         selection.unreadable().forEach(index -> indices.put(index.name(), IndexCount.uncounted(index.why())));
-        return new Counts(name(resource), selection.names(), indices, now.toString());
+        return new Counts(name(resource), selection.names(), indices, now.toString()).withStreams(selection.members());
     }
 
     /**
@@ -99,19 +107,41 @@ final class SnapshotCounts {
         return new Counts(info.name(), info.indices(), indices);
     }
 
-    /**
-     * The counts after the snapshot. Only data streams get new indices while it is taken. All others that were not
-     * requested belong to the states of features.
-     */
-    static Counts after(SnapshotInfo info, Counts before, Map<String, Counted> counted) {
-        Map<String, IndexCount> indices = new TreeMap<>();
-        List<String> streams = before.names().stream()
-                .filter(name -> !before.indices().containsKey(name))
+    /** The indices of a snapshot that were not in the list before it, without the system indices of features. */
+    static List<String> unlisted(SnapshotInfo info, Counts before) {
+        return info.indices().stream()
+                .filter(name -> !before.indices().containsKey(name)
+                        && !info.featureIndices().contains(name))
                 .toList();
-        info.indices().stream()
-                .filter(name -> streams.stream().anyMatch(stream -> Selection.isBackingIndex(stream, name)))
-                .forEach(
-                        name -> indices.put(name, IndexCount.uncounted("it was created while the snapshot was taken")));
+    }
+
+    /**
+     * The counts after the snapshot. An index that was not listed has joined a data stream since, or was added by a
+     * feature. The names of those begin with a dot.
+     *
+     * @param now the data streams of the cluster; only needed if there are indices that were not listed
+     */
+    static Counts after(SnapshotInfo info, Counts before, Map<String, Counted> counted, List<DataStreamInfo> now) {
+        Map<String, IndexCount> indices = new TreeMap<>();
+        Set<String> stored = Set.copyOf(info.indices());
+        Set<String> requested = new HashSet<>(before.names());
+        requested.removeAll(before.indices().keySet());
+        Map<String, List<String>> streams = new TreeMap<>();
+        Copies.of(before.streams())
+                .forEach((stream, members) -> streams.put(
+                        stream,
+                        members.stream().filter(stored::contains).collect(Collectors.toCollection(ArrayList::new))));
+        for (String name : unlisted(info, before)) {
+            Optional<String> stream = now.stream()
+                    .filter(s -> requested.contains(s.name()) && s.all().contains(name))
+                    .map(DataStreamInfo::name)
+                    .findFirst()
+                    .or(() -> MemberNames.stream(name, requested));
+            stream.map(streams::get).ifPresent(members -> members.add(name));
+            if (stream.isPresent() || !name.startsWith(".")) {
+                indices.put(name, IndexCount.uncounted("it was created while the snapshot was taken"));
+            }
+        }
         before.indices()
                 .forEach((name, count) -> indices.put(
                         name,
@@ -123,6 +153,6 @@ final class SnapshotCounts {
         info.failures()
                 .forEach(shard -> indices.computeIfPresent(
                         shard.index(), (name, count) -> count.without("the snapshot lacks shards of it")));
-        return new Counts(before.snapshot(), before.names(), indices, before.countedAt(), before.plugins());
+        return new Counts(before.snapshot(), before.names(), indices, before.countedAt(), before.plugins(), streams);
     }
 }

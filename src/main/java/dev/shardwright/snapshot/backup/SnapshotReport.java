@@ -16,6 +16,7 @@ import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.reconcile.ResultConditions;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.Mount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -143,6 +144,7 @@ final class SnapshotReport {
                 + info.shards().total() + " shards, "
                 + counts.documents() + " documents" + others(info)
                 + (Origin.isCopy(resource) ? ". No new snapshot was taken: this one is from " + endOf(info) : "")
+                + (counts.mounts().isEmpty() ? "" : ". Note that " + Mount.describe(counts.mounts()))
                 + (uncounted.isEmpty()
                         ? ""
                         : ". A Restore cannot compare these indices, because they were not counted: "

@@ -5,7 +5,9 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
+import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.NewSnapshot;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.Reply;
@@ -21,6 +23,7 @@ import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.repository.Registration;
+import dev.shardwright.snapshot.selection.MemberNames;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.workflow.FailedException;
@@ -32,6 +35,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -187,7 +191,11 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     private Counts countAgain(SnapshotInfo info, Counts before) {
         run.write(report().counting(info));
-        return SnapshotCounts.after(info, before, reader.count(SnapshotCounts.countable(before)));
+        List<DataStreamInfo> streams = info.dataStreams().isEmpty()
+                        || SnapshotCounts.unlisted(info, before).isEmpty()
+                ? List.of()
+                : cluster.ask(DataApi::dataStreams);
+        return SnapshotCounts.after(info, before, reader.count(SnapshotCounts.countable(before)), streams);
     }
 
     /** The snapshot in the repository; empty if it has not started. */
@@ -259,6 +267,9 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         marks.put(SnapshotMetadata.UID, run.resource().getMetadata().getUid());
         references.clusterUuid(run.resource()).ifPresent(uuid -> marks.put(SnapshotMetadata.CLUSTER, uuid));
         Optional.ofNullable(counts.countedAt()).ifPresent(at -> marks.put(SnapshotMetadata.COUNTED, at));
+        Optional.ofNullable(counts.streams())
+                .flatMap(streams -> MemberNames.exceptions(streams, counts.indices().keySet()))
+                .ifPresent(text -> marks.put(SnapshotMetadata.MEMBERS, text));
         return new NewSnapshot(
                 counts.names(),
                 spec.ignoreUnavailable(),

@@ -35,7 +35,9 @@ public final class ResultConditions {
             SnapshotReason.RecordMissing,
             SnapshotReason.RepositoryReadOnly,
             SnapshotReason.ServiceTaken,
-            SnapshotReason.ServiceUnclear);
+            SnapshotReason.ServiceUnclear,
+            SnapshotReason.TargetNotPrepared,
+            SnapshotReason.WarmIndices);
 
     /** These are usual while resources are created together, or nodes start. If they last, a user must act. */
     private static final Set<SnapshotReason> NEED_USER_LATER = EnumSet.of(

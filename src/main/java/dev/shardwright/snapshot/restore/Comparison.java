@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Compares the restored indices with the expected counts. An index without a known count is a mismatch, because it was
@@ -102,10 +103,13 @@ record Comparison(
                 }
             }
         }
-        if (compared == 0) { // nothing was verified
+        if (compared == 0 && !record.coverage().onlyState()) { // nothing was verified
             unknown.addAll(excepted);
             excepted.clear();
         }
+        record.coverage()
+                .system()
+                .forEach(index -> excepted.add(new Mismatch(index, null, null, "it is a system index")));
         return new Comparison(documents, compared, counts, unknown, excepted, SampleComparison.NONE);
     }
 
@@ -114,7 +118,18 @@ record Comparison(
     }
 
     Comparison with(SampleComparison compared) {
-        return new Comparison(documents, indices, counts, unknown, excepted, compared);
+        List<Mismatch> all =
+                Stream.concat(excepted.stream(), compared.unsampled().stream()).toList();
+        return new Comparison(documents, indices, counts, unknown, all, compared);
+    }
+
+    /** The mismatches, and the indices that were not compared if the status has no space for all of them. */
+    List<Mismatch> forFile() {
+        List<Mismatch> all = mismatches();
+        if (excepted.size() > LISTED) {
+            all.addAll(excepted);
+        }
+        return all;
     }
 
     boolean agrees() {
@@ -146,7 +161,7 @@ record Comparison(
                 samples.compared(),
                 (int) all.stream().map(Mismatch::index).distinct().count(),
                 all.subList(0, Math.min(LISTED, all.size())),
-                all.size() > LISTED ? configMap : null,
+                all.size() > LISTED || excepted.size() > LISTED ? configMap : null,
                 excepted.subList(0, Math.min(LISTED, excepted.size())));
     }
 

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.ShardRecovery;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
+import dev.shardwright.snapshot.verification.Mount;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,13 +43,17 @@ record DetectRestoreStart(
                 .filter(IndexDetails::open)
                 .map(IndexDetails::name)
                 .toList();
-        return open.isEmpty()
-                ? evaluate(there, Set.of())
-                : evaluate(
-                        there,
-                        restored(
-                                cluster.require(api -> api.shardStates(open)),
-                                TargetCluster.accepted(RestoreProgress.recoveries(cluster, open))));
+        if (open.isEmpty()) {
+            return evaluate(there, Set.of());
+        }
+        Set<String> restored = restored(
+                cluster.require(api -> api.shardStates(open)),
+                TargetCluster.accepted(RestoreProgress.recoveries(cluster, open)));
+        if (open.size() == targets.size()) {
+            // The shards of a mounted index show the snapshot from which it was mounted, and not this one.
+            there.stream().filter(i -> Mount.of(i).isPresent()).forEach(i -> restored.add(i.name()));
+        }
+        return evaluate(there, restored);
     }
 
     private RestoreStart evaluate(List<IndexDetails> there, Set<String> restored) {

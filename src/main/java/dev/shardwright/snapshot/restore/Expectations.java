@@ -16,7 +16,7 @@ import java.util.Optional;
 record Expectations(RestoreSpec spec, Optional<Counts> counts) {
 
     void check(RestoreTargets chosen, Map<String, List<Integer>> missing, List<Obstacle> obstacles) {
-        if (spec.verification() == Verification.None) {
+        if (spec.verification() == Verification.None || chosen.coverage().onlyState()) {
             return;
         }
         if (spec.compareWith() == null && counts.isEmpty()) {
@@ -28,6 +28,7 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         }
         Counts known = counts.filter(c -> spec.compareWith() == null).orElse(new Counts("", List.of(), Map.of()));
         Map<String, String> exceptions = Comparison.exceptions(chosen.targets().keySet(), missing, known);
+        chosen.coverage().excused().forEach(exceptions::putIfAbsent);
         if (!exceptions.isEmpty() && exceptions.size() == chosen.targets().size()) {
             Map.Entry<String, String> first = exceptions.entrySet().iterator().next();
             obstacles.add(new Obstacle(

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Rename;
+import dev.shardwright.snapshot.selection.MemberNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,12 @@ public final class IndexRenaming {
                 .findFirst()
                 .map(prefix -> prefix + renamed(name.substring(prefix.length())))
                 .orElseGet(() -> renamed(name));
+    }
+
+    /** The new name of an index that is restored with its data stream, whatever the name of that is. */
+    String ofMember(String name) {
+        int kept = MemberNames.isOfRollover(name) ? BACKING.length() : 0;
+        return name.substring(0, kept) + renamed(name.substring(kept));
     }
 
     private String renamed(String name) {

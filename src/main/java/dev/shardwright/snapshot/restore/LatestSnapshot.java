@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.workflow.FailedException;
@@ -18,15 +19,27 @@ final class LatestSnapshot {
 
     private LatestSnapshot() {}
 
-    /** The name of the newest complete snapshot. */
-    static String of(List<SnapshotInfo> snapshots) {
+    /**
+     * The name of the newest complete snapshot of the kind that the spec needs. If none is of this kind, the preflight
+     * check says what the newest one lacks.
+     */
+    static String of(List<SnapshotInfo> snapshots, RestoreSpec spec) {
         return snapshots.stream()
                 .filter(snapshot -> snapshot.state() == SnapshotInfo.State.SUCCESS)
-                .max(AGE)
+                .max(Comparator.comparing((SnapshotInfo snapshot) -> fits(snapshot, spec))
+                        .thenComparing(AGE))
                 .map(SnapshotInfo::name)
                 .orElseThrow(() -> new FailedException(
                         SnapshotReason.SnapshotMissing,
                         "none of the " + snapshots.size() + " snapshots in the repository is complete: choose one in"
                                 + " spec.snapshot, with spec.partial: true"));
+    }
+
+    /** A snapshot of only a feature, as before an upgrade of Kibana, is not a backup of the indices. */
+    private static boolean fits(SnapshotInfo snapshot, RestoreSpec spec) {
+        return Features.excludesAllIndices(spec)
+                ? snapshot.featureStates().containsAll(Features.of(spec))
+                        && (!spec.includeGlobalState() || snapshot.globalState().orElse(true))
+                : Features.hasOtherIndices(snapshot);
     }
 }

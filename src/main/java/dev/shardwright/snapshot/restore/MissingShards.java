@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The shards that are missing in a partial snapshot. */
@@ -17,9 +18,16 @@ final class MissingShards {
      * restored.
      */
     static Map<String, List<Integer>> of(RestoreTargets chosen, SnapshotInfo snapshot) {
+        return of(
+                index -> chosen.targets().containsKey(index)
+                        || chosen.coverage().system().contains(index),
+                snapshot);
+    }
+
+    static Map<String, List<Integer>> of(Predicate<String> isRestored, SnapshotInfo snapshot) {
         Map<String, List<Integer>> missing = new TreeMap<>();
         snapshot.failures().stream()
-                .filter(shard -> chosen.targets().containsKey(shard.index()))
+                .filter(shard -> isRestored.test(shard.index()))
                 .forEach(shard -> missing.computeIfAbsent(shard.index(), index -> new ArrayList<>())
                         .add(shard.shard()));
         missing.replaceAll(

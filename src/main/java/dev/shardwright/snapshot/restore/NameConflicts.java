@@ -73,6 +73,22 @@ final class NameConflicts {
         return List.copyOf(overwritten);
     }
 
+    /**
+     * Elasticsearch would overwrite a closed index with a member of a data stream. It refuses that for an open one.
+     *
+     * @param names the new names of indices that may belong to the restored data streams
+     */
+    void checkPossibleMembers(Set<String> names) {
+        List<String> closed = names.stream()
+                .filter(name -> find(name).filter(index -> !index.open()).isPresent())
+                .sorted()
+                .toList();
+        if (policy == Conflict.Fail && !closed.isEmpty()) {
+            add("these closed indices would be overwritten if they belong to a data stream in the snapshot, which is not"
+                    + " known: " + ShortList.of(closed) + ". Open them, or restore under other names (spec.rename)");
+        }
+    }
+
     private void checkOthers(Map<String, String> targets, List<String> streams) {
         facts.unreadable().stream()
                 .filter(index -> targets.containsValue(index.name()) || streams.contains(index.name()))

@@ -67,12 +67,13 @@ final class PreflightCheck {
             Place place,
             RestoreFacts facts,
             Optional<Counts> counts,
-            Supplier<List<PodTemplateSpec>> pods) {
+            Supplier<List<PodTemplateSpec>> pods,
+            MountCheck.Repositories repositories) {
         PreflightCheck check = new PreflightCheck(spec, place, facts, counts);
         if (spec.includeGlobalState() && place.clusterRef() != null) {
             GlobalStateReadiness.obstacle(place.clusterRef().name(), pods.get()).ifPresent(check.obstacles::add);
         }
-        return facts.snapshot().map(check::checkSnapshot).orElseGet(check::missing);
+        return facts.snapshot().map(snapshot -> check.checkSnapshot(snapshot, repositories)).orElseGet(check::missing);
     }
 
     private Result missing() {
@@ -80,11 +81,11 @@ final class PreflightCheck {
                 SnapshotReason.SnapshotMissing,
                 "the repository does not contain snapshot " + place.snapshot() + ": choose another one");
         return result(
-                new RestoreTargets(List.of(), Map.of(), List.of()), Map.of(), List.of(), Optional.empty(), List.of());
+                RestoreTargets.NONE, Map.of(), List.of(), Optional.empty(), List.of());
     }
 
-    private Result checkSnapshot(SnapshotInfo snapshot) {
-        RestoreTargets chosen = RestoreTargets.of(spec, snapshot, counts, obstacles);
+    private Result checkSnapshot(SnapshotInfo snapshot, MountCheck.Repositories repositories) {
+        RestoreTargets chosen = RestoreTargets.of(spec, snapshot, counts, facts, obstacles);
         Map<String, List<Integer>> missing = MissingShards.of(chosen, snapshot);
         checkState(snapshot, chosen, missing);
         checkContent(snapshot);
@@ -93,8 +94,11 @@ final class PreflightCheck {
         List<String> notes = new ArrayList<>();
         new IndexVersions(facts.server(), facts.features().flatMap(ClusterFeatures::license))
                 .check(origins, obstacles, notes);
-        List<IndexDetails> inTheWay = new NameConflicts(spec.conflict(), facts, counts, missing.keySet(), obstacles)
-                .check(chosen.targets(), chosen.streams());
+        MountCheck.of(chosen.targets().keySet(), counts)
+                .check(facts.features().flatMap(ClusterFeatures::license), repositories, obstacles, notes);
+        NameConflicts conflicts = new NameConflicts(spec.conflict(), facts, counts, missing.keySet(), obstacles);
+        List<IndexDetails> inTheWay = conflicts.check(chosen.targets(), chosen.streams());
+        conflicts.checkPossibleMembers(chosen.possible());
         if (chosen.targets().size() > RestoreRecord.MOST_INDICES) {
             add(
                     SnapshotReason.TooManyIndices,
@@ -166,6 +170,7 @@ final class PreflightCheck {
                                     + ": set spec.partial to true to restore these indices without the missing shards,"
                                     + " or select other indices in spec.indices");
                 } else if (!missing.isEmpty()
+                        && !chosen.coverage().onlyState()
                         && chosen.targets().keySet().stream().allMatch(i -> isEmpty(i, missing))) {
                     add(
                             SnapshotReason.NothingToRestore,
@@ -244,7 +249,9 @@ final class PreflightCheck {
                         .sorted()
                         .toList(),
                 missing,
-                null);
+                null,
+                null,
+                chosen.coverage());
         Preflight preflight = new Preflight(
                 record.targets().size(),
                 record.targetNames().stream().limit(FIRST).toList(),

@@ -44,7 +44,7 @@ record PreflightNotes(
             notes.add(
                     "cluster settings, templates, pipelines and policies of the snapshot replace those of the cluster");
         }
-        if (!spec.featureStates().isEmpty()) {
+        if (!Features.of(spec).isEmpty()) {
             notes.add("the system indices of " + String.join(", ", spec.featureStates())
                     + " are replaced; their documents are not counted");
         }
@@ -57,8 +57,20 @@ record PreflightNotes(
         }
         lifecycle().ifPresent(notes::add);
         if (!chosen.streams().isEmpty() && isElasticsearch()) {
-            notes.add("data stream lifecycles are restored too: within minutes, they delete indices that are older than"
-                    + " data_retention");
+            notes.add(
+                    spec.lifecyclePolicies() == LifecyclePolicies.Remove
+                            ? "data stream lifecycles are disabled, so that data_retention deletes no restored index:"
+                                    + " set spec.lifecyclePolicies to Keep if this cluster replaces the one that took"
+                                    + " the snapshot"
+                            : "data stream lifecycles are restored too: within minutes, they delete indices that are"
+                                    + " older than data_retention");
+        }
+        if (chosen.coverage().guessed()) {
+            notes.add("the snapshot does not show which indices belong to its data streams: they are known after the"
+                    + " start, and may be more than those that were checked");
+        }
+        if (!chosen.coverage().skipped().isEmpty()) {
+            notes.add("these are not restored: " + chosen.coverage().describeSkipped());
         }
         plugins().ifPresent(notes::add);
         notRestored().ifPresent(notes::add);
@@ -138,6 +150,7 @@ record PreflightNotes(
         }
         List<String> notes = new ArrayList<>();
         Map<String, String> exceptions = Comparison.exceptions(chosen.targets().keySet(), missing, counts.get());
+        chosen.coverage().excused().forEach(exceptions::putIfAbsent);
         if (!exceptions.isEmpty()) {
             notes.add("these indices are restored but not compared: "
                     + ShortList.of(exceptions.entrySet().stream()

@@ -19,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of the repository and the cluster before a restore.
@@ -46,6 +47,12 @@ record RestoreFacts(
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
     private static final Set<FailureKind> HIDDEN =
             EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.UNEXPECTED);
+
+    /** The names of all indices of the cluster. */
+    Stream<String> indexNames() {
+        return Stream.concat(
+                indices.stream().map(IndexDetails::name), unreadable.stream().map(IndexList.Unreadable::name));
+    }
 
     static RestoreFacts of(TargetCluster cluster, Place place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));

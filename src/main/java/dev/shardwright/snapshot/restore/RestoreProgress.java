@@ -8,10 +8,12 @@ import dev.shardwright.elasticsearch.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.elasticsearch.ShardCopy;
 import dev.shardwright.elasticsearch.ShardRecovery;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,26 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
         List<IndexShards> shards = allOf(cluster.ask(api -> api.shardStates(indices)));
         RestoreProgress progress = new RestoreProgress(shards, List.of());
         return progress.isDone() ? progress : new RestoreProgress(shards, allOf(recoveries(cluster, indices)));
+    }
+
+    /** The same for all indices of a restore, including the system indices. */
+    static RestoreProgress of(TargetCluster cluster, RestoreRecord record) {
+        RestoreProgress others = record.targets().isEmpty()
+                ? new RestoreProgress(List.of(), List.of())
+                : of(cluster, record.targetNames());
+        List<String> system = record.coverage().system();
+        if (system.isEmpty()) {
+            return others;
+        }
+        List<IndexShards> found = cluster.ask(api -> api.systemShardStates(system));
+        List<String> deleted = new ArrayList<>(system);
+        found.forEach(index -> deleted.remove(index.index()));
+        if (!deleted.isEmpty()) {
+            throw new FailedException(
+                    SnapshotReason.RestoreFailed, "an index was deleted during the restore: " + ShortList.of(deleted));
+        }
+        return new RestoreProgress(
+                Stream.concat(others.shards.stream(), found.stream()).toList(), others.recoveries);
     }
 
     /** A snapshot keeps the blocks of its indices. With a metadata block, Elasticsearch does not report recoveries. */

@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * @param missing the numbers of the shards that are missing in the snapshot, by the name of the index in it
  * @param made the new indices, by name; null until they exist
  * @param marks the marks of the cluster, if the restore of the global state will remove them; otherwise null
+ * @param more null if only indices are restored, and all are compared; use {@link #coverage}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RestoreRecord(
@@ -39,7 +40,8 @@ record RestoreRecord(
         List<String> closing,
         Map<String, List<Integer>> missing,
         Map<String, RestoredIndex> made,
-        Map<String, String> marks) {
+        Map<String, String> marks,
+        Coverage more) {
     /** The highest number of indices for which the record fits into a status. */
     static final int MOST_INDICES = 10_000;
 
@@ -50,6 +52,7 @@ record RestoreRecord(
         closing = List.copyOf(closing);
         missing = missing == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(missing));
         made = made == null ? null : Collections.unmodifiableMap(new TreeMap<>(made));
+        more = Coverage.PLAIN.equals(more) ? null : more;
     }
 
     RestoreRecord(
@@ -60,11 +63,28 @@ record RestoreRecord(
             List<String> closing,
             Map<String, List<Integer>> missing,
             Map<String, RestoredIndex> made) {
-        this(place, names, targets, inTheWay, closing, missing, made, null);
+        this(place, names, targets, inTheWay, closing, missing, made, null, null);
     }
 
     RestoreRecord withMarks(Map<String, String> others) {
-        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, others);
+        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, others, more);
+    }
+
+    Coverage coverage() {
+        return more == null ? Coverage.PLAIN : more;
+    }
+
+    RestoreRecord with(Coverage other) {
+        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, marks, other);
+    }
+
+    RestoreRecord withIndices(List<String> requested, Map<String, String> all, Map<String, List<Integer>> lacking) {
+        return new RestoreRecord(place, requested, all, inTheWay, closing, lacking, made, marks, more);
+    }
+
+    /** The data streams, by their names in the snapshot. */
+    List<String> streams() {
+        return names.stream().filter(name -> !targets.containsKey(name)).toList();
     }
 
     /** Reads the record from a status; empty if it is not valid or not complete. */
@@ -86,7 +106,7 @@ record RestoreRecord(
     }
 
     RestoreRecord withRestored(Map<String, RestoredIndex> indices) {
-        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, indices, marks);
+        return new RestoreRecord(place, names, targets, inTheWay, closing, missing, indices, marks, more);
     }
 
     /** The change that gives the new indices other settings during the restore. */

@@ -18,10 +18,13 @@ import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.reconcile.ResultConditions;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.Mount;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -110,7 +113,13 @@ final class RestoreReport {
                         .record(record.text()),
                 UNKNOWN,
                 SnapshotReason.Preparing,
-                "starting the restore of " + preflight.indices() + " indices");
+                "starting the restore of "
+                        + (record.coverage().onlyState() ? state() : preflight.indices() + " indices"));
+    }
+
+    /** The same status with another record. */
+    RestoreStatus recorded(RestoreRecord record) {
+        return before.toBuilder().record(record.text()).build();
     }
 
     /** Elasticsearch has started the restore. */
@@ -194,27 +203,55 @@ final class RestoreReport {
                     ended,
                     "True",
                     SnapshotReason.NotVerified,
-                    "restored. The documents were not compared, because spec.verification is None");
+                    "restored. The documents were not compared, because spec.verification is None" + remarks(record, expected));
         }
         VerificationResult result = before.verification();
         if (result == null || result.differing() != 0) {
             return with(ended, "False", SnapshotReason.NotCounted, "restored, but the documents were not compared");
         }
-        return result.notCompared().isEmpty()
-                ? with(ended, "True", SnapshotReason.Verified, agreed(result, record, expected))
-                : with(
-                        ended,
-                        "True",
-                        SnapshotReason.PartlyVerified,
-                        agreed(result, record, expected) + notCompared(result, record));
+        String rest = notCompared(result, record) + remarks(record, expected);
+        if (record.coverage().onlyState()) {
+            return with(ended, "True", SnapshotReason.StateRestored, "restored " + state() + rest);
+        }
+        return with(
+                ended,
+                "True",
+                result.notCompared().isEmpty() ? SnapshotReason.Verified : SnapshotReason.PartlyVerified,
+                agreed(result, record, expected) + rest);
+    }
+
+    private String state() {
+        List<String> parts = new ArrayList<>();
+        List<String> features = Features.of(resource.getSpec());
+        if (!features.isEmpty()) {
+            parts.add("the states of the features " + String.join(", ", features));
+        }
+        if (resource.getSpec().includeGlobalState()) {
+            parts.add("the cluster settings, templates, pipelines and policies");
+        }
+        return String.join(", and ", parts);
     }
 
     private static String notCompared(VerificationResult result, RestoreRecord record) {
         List<String> indices = result.notCompared().stream()
                 .map(index -> index.index() + " (" + index.message() + ")")
                 .toList();
-        return ". Not compared: "
-                + ShortList.of(indices, LISTED, record.targets().size() - result.indices());
+        int uncounted = record.targets().size() + record.coverage().system().size() - result.indices();
+        return indices.isEmpty()
+                ? ""
+                : ". Not compared: " + ShortList.of(indices, LISTED, Math.max(indices.size(), uncounted));
+    }
+
+    /** What a user must know about the restore in addition to the comparison. */
+    private static String remarks(RestoreRecord record, Optional<Counts> expected) {
+        Coverage coverage = record.coverage();
+        Map<String, Mount> mounts =
+                MountCheck.of(record.targets().keySet(), expected).mounts();
+        return (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
+                + (mounts.isEmpty() ? "" : ". Note that " + Mount.describe(mounts))
+                + (coverage.lifecycles().isEmpty()
+                        ? ""
+                        : ". The lifecycle of these data streams is disabled: " + ShortList.of(coverage.lifecycles()));
     }
 
     private String agreed(VerificationResult result, RestoreRecord record, Optional<Counts> expected) {

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.DataApi;
@@ -12,14 +13,25 @@ import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
-import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
+import dev.shardwright.snapshot.selection.MemberNames;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** Starts a restore in Elasticsearch once. Only the indices in the cluster show whether it has started. */
-record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
+/**
+ * Starts a restore in Elasticsearch once. Only the cluster shows whether it has started.
+ *
+ * @param save writes another record to the status
+ */
+record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord record, Consumer<RestoreRecord> save) {
+    private static final Pattern SYSTEM_STREAM = Pattern.compile("requested system data stream \\[([^]]+)]");
+
 
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
     private static final Set<String> TEMPORARY = Set.of(
@@ -30,24 +42,62 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
             "repository_verification_exception",
             "process_cluster_event_timeout_exception");
 
-    /** Returns the restored indices, by name. */
-    Map<String, RestoredIndex> start() {
-        RestoreStart start = detect();
-        if (start instanceof RestoreStart.NotStarted(var open) && !open.isEmpty()) {
-            close(open);
-            start = detect();
+    /** Returns the record with the indices that the restore has created. */
+    RestoreRecord start() {
+        RestoreRecord started = record.names().isEmpty() ? startState() : startIndices();
+        return new RestoredState(cluster, restore, started).withSystemStreams();
+    }
+
+    /** The global state has no index that shows the start, so the mark is used. It must not be written again. */
+    private RestoreRecord startState() {
+        RestoredState state = new RestoredState(cluster, restore, record);
+        if (record.coverage().marked() ? !state.hasMark() : state.hasSystemIndices()) {
+            return record.withRestored(Map.of());
         }
-        if (start instanceof RestoreStart.NotStarted(var open)) {
+        if (!record.coverage().marked()) {
+            writeMark();
+            if (spec().includeGlobalState() && state.hasMark()) {
+                return continueWith(
+                        record.with(record.coverage().toBuilder().marked(true).build()));
+            }
+        }
+        requireStarted(cluster.ask(this::send));
+        return record.withRestored(Map.of());
+    }
+
+    private RestoreRecord continueWith(RestoreRecord next) {
+        save.accept(next);
+        RestoreStarter starter = new RestoreStarter(cluster, restore, next, save);
+        return next.names().isEmpty() ? starter.startState() : starter.startIndices();
+    }
+
+    private void writeMark() {
+        RestoreMark.running(restore.getStatus(), record).write(restore, cluster);
+    }
+
+    private RestoreRecord startIndices() {
+        writeMark();
+        Seen seen = detect();
+        if (seen.start() instanceof RestoreStart.NotStarted(var open) && !open.isEmpty()) {
+            close(open);
+            seen = detect();
+        }
+        if (seen.start() instanceof RestoreStart.NotStarted(var open)) {
             if (!open.isEmpty()) {
                 throw new WaitingException(
                         SnapshotReason.IndexReopened,
                         "an index that was closed for the restore is open again: closing it again");
             }
-            request();
-            start = detect();
+            Outcome<Done> outcome = cluster.ask(this::request);
+            Optional<String> system = systemStream(outcome);
+            if (system.isPresent()) {
+                return continueWith(without(system.get()));
+            }
+            requireStarted(outcome);
+            seen = detect();
         }
-        return switch (start) {
-            case RestoreStart.Started(var indices) -> indices;
+        return switch (seen.start()) {
+            case RestoreStart.Started(var indices) -> seen.record().withRestored(indices);
             case RestoreStart.NotStarted deleted ->
                 throw new FailedException(
                         SnapshotReason.RestoreFailed,
@@ -66,14 +116,76 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
         };
     }
 
-    private RestoreStart detect() {
+    /**
+     * What the cluster shows.
+     *
+     * @param record the record with the indices that the data streams have there
+     */
+    private record Seen(RestoreStart start, RestoreRecord record) {}
+
+    private Seen detect() {
+        RestoredStreams streams = RestoredStreams.read(cluster, spec(), record);
+        RestoreStart start = detect(streams.record());
+        if (start instanceof RestoreStart.Started
+                && streams.found().size() < record.streams().size()) {
+            // An earlier request may have arrived between the two answers.
+            streams = RestoredStreams.read(cluster, spec(), record);
+            start = detect(streams.record());
+        }
+        if (start instanceof RestoreStart.NotStarted && !streams.found().isEmpty()) {
+            throw new FailedException(
+                    SnapshotReason.IndexConflict,
+                    "another client has created data stream "
+                            + streams.found().getFirst().name()
+                            + " since the check: nothing was restored. Delete the data stream, or use another name"
+                            + " (spec.rename), and create a new Restore");
+        }
+        return new Seen(start, streams.record());
+    }
+
+    private RestoreStart detect(RestoreRecord expected) {
         return new DetectRestoreStart(
                         record.place().repository(),
                         record.place().snapshot(),
-                        Set.copyOf(record.targets().values()),
+                        Set.copyOf(expected.targets().values()),
                         record.inTheWay(),
-                        TemporarySettings.of(spec.indexSettings()).keySet())
+                        TemporarySettings.of(spec().indexSettings()).keySet())
                 .detect(cluster);
+    }
+
+    /** A snapshot does not show which of its data streams belong to features. Only this refusal does. */
+    private Optional<String> systemStream(Outcome<Done> outcome) {
+        return outcome instanceof Outcome.Refused<Done>(var why)
+                ? SYSTEM_STREAM
+                        .matcher(why.reason())
+                        .results()
+                        .map(match -> match.group(1))
+                        .filter(record.streams()::contains)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private RestoreRecord without(String stream) {
+        List<String> names =
+                record.names().stream().filter(name -> !name.equals(stream)).toList();
+        if (names.isEmpty() && !Features.hasState(spec())) {
+            throw new FailedException(
+                    SnapshotReason.NothingToRestore,
+                    stream + ": " + Features.SYSTEM_STREAM + ". Name the feature in spec.featureStates");
+        }
+        Map<String, String> targets = new TreeMap<>(record.targets());
+        targets.keySet().removeIf(index -> MemberNames.stream(index, List.of(stream)).isPresent());
+        Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
+        skipped.put(stream, Features.SYSTEM_STREAM);
+        return record.withIndices(names, targets, record.missing())
+                .with(record.coverage().toBuilder()
+                        .skipped(skipped)
+                        .onlyState(names.isEmpty())
+                        .build());
+    }
+
+    private RestoreSpec spec() {
+        return restore.getSpec();
     }
 
     /** Closes the indices that will be overwritten, and no other indices with the same names. */
@@ -86,9 +198,9 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
         }
     }
 
-    private void request() {
+    private static void requireStarted(Outcome<Done> outcome) {
         requireAccepted(
-                cluster.ask(this::request),
+                outcome,
                 "Elasticsearch refused the restore, and nothing was restored: ",
                 ". Set spec.includeAliases to false");
     }
@@ -104,9 +216,13 @@ record RestoreStarter(TargetCluster cluster, RestoreSpec spec, RestoreRecord rec
                         SnapshotReason.Refused,
                         "another client has created index " + index.name() + " since the check");
             });
-            return api.startRestore(
-                    record.place().repository(), record.place().snapshot(), NewRestore.of(spec, record.names()));
+            return send(api);
         });
+    }
+
+    private Reply<Outcome<Done>> send(DataApi api) {
+        return api.startRestore(
+                record.place().repository(), record.place().snapshot(), NewRestore.of(spec(), record.names()));
     }
 
     private boolean isForeign(IndexDetails index) {

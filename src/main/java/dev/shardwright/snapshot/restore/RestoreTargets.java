@@ -4,16 +4,16 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.snapshot.selection.Expressions;
-import dev.shardwright.snapshot.selection.Selection;
 import dev.shardwright.snapshot.verification.Counts;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The indices and data streams that are restored, and their new names. It has no side effects.
@@ -21,8 +21,12 @@ import java.util.function.Predicate;
  * @param names the indices and data streams, by their names in the snapshot
  * @param targets the new name of each index, by its name in the snapshot, including the indices of data streams
  * @param streams the new names of the data streams
+ * @param possible the new names of other indices that may belong to these data streams
+ * @param coverage what is restored in addition, and what is left out
  */
-record RestoreTargets(List<String> names, Map<String, String> targets, List<String> streams) {
+record RestoreTargets(
+        List<String> names, Map<String, String> targets, List<String> streams, Set<String> possible, Coverage coverage) {
+    static final RestoreTargets NONE = new RestoreTargets(List.of(), Map.of(), List.of(), Set.of(), Coverage.PLAIN);
 
     /**
      * Selects the indices and data streams. System indices are restored only with their feature state. Problems are
@@ -31,20 +35,14 @@ record RestoreTargets(List<String> names, Map<String, String> targets, List<Stri
      * @param counts the counts of the snapshot; empty if there are none
      */
     static RestoreTargets of(
-            RestoreSpec spec, SnapshotInfo snapshot, Optional<Counts> counts, List<Obstacle> obstacles) {
-        Expressions wanted = new Expressions(spec.indices().isEmpty() ? List.of("*", ".*") : spec.indices());
-        Predicate<String> isOfFeature = spec.indices().isEmpty() ? belongsToFeature(snapshot, counts) : name -> false;
-        List<String> streams = snapshot.dataStreams().stream()
-                .filter(s -> wanted.selects(s, s.startsWith(".")) && !isOfFeature.test(s))
-                .toList();
-        List<String> names = new ArrayList<>(streams);
-        snapshot.indices().stream()
-                .filter(i -> !snapshot.featureIndices().contains(i) && !isOfFeature.test(i))
-                .filter(i -> snapshot.dataStreams().stream().noneMatch(s -> Selection.isBackingIndex(s, i)))
-                .filter(i -> wanted.selects(i, i.startsWith(".")))
-                .forEach(names::add);
-        names.sort(null);
-        List<String> missing = wanted.plainNames()
+            RestoreSpec spec,
+            SnapshotInfo snapshot,
+            Optional<Counts> counts,
+            RestoreFacts facts,
+            List<Obstacle> obstacles) {
+        RestoreSelection selection = new RestoreSelection(spec, snapshot, counts, facts);
+        Coverage coverage = selection.coverage();
+        List<String> missing = new Expressions(spec.indices()).plainNames()
                 .filter(n -> !snapshot.indices().contains(n)
                         && !snapshot.dataStreams().contains(n))
                 .toList();
@@ -54,31 +52,42 @@ record RestoreTargets(List<String> names, Map<String, String> targets, List<Stri
                     "spec.indices: the snapshot does not contain " + String.join(", ", missing)
                             + ": correct the list"));
         }
-        if (names.isEmpty()) {
-            obstacles.add(new Obstacle(
-                    SnapshotReason.NothingToRestore,
-                    "spec.indices matches no index and no data stream in the snapshot"));
+        if (selection.isEmpty()) {
+            checkOnlyState(spec, snapshot, coverage, obstacles);
         }
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), streams);
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), List.of());
         Map<String, String> targets = new TreeMap<>();
-        snapshot.indices().stream()
-                .filter(i -> names.contains(i) || streams.stream().anyMatch(s -> Selection.isBackingIndex(s, i)))
-                .forEach(i -> targets.put(i, renamed.of(i)));
-        List<String> newStreams = streams.stream().map(renamed::of).toList();
+        selection.alone().forEach(index -> targets.put(index, renamed.of(index)));
+        selection.ofStreams().forEach(index -> targets.put(index, renamed.ofMember(index)));
+        List<String> newStreams = selection.streams().stream().map(renamed::of).toList();
         checkNames(targets, newStreams, obstacles);
-        return new RestoreTargets(List.copyOf(names), targets, newStreams);
+        return new RestoreTargets(
+                Stream.concat(selection.streams().stream(), selection.alone().stream())
+                        .sorted()
+                        .toList(),
+                targets,
+                newStreams,
+                selection.possible().stream().map(renamed::ofMember).collect(Collectors.toSet()),
+                coverage);
     }
 
-    /**
-     * With the state of a feature, Elasticsearch also stores the hidden indices and data streams that it uses, for
-     * example its logs. They were not requested or counted.
-     */
-    private static Predicate<String> belongsToFeature(SnapshotInfo snapshot, Optional<Counts> counts) {
-        return snapshot.featureStates().isEmpty() || counts.isEmpty()
-                ? name -> false
-                : name -> name.startsWith(".")
-                        && !counts.get().names().contains(name)
-                        && !counts.get().indices().containsKey(name);
+    /** A list that matches nothing by mistake must not lead to a restore that only replaces the state. */
+    private static void checkOnlyState(
+            RestoreSpec spec, SnapshotInfo snapshot, Coverage coverage, List<Obstacle> obstacles) {
+        if (Features.hasState(spec) && (spec.indices().isEmpty() || Features.excludesAllIndices(spec))) {
+            return;
+        }
+        String advice = "";
+        if (Features.hasState(spec)) {
+            advice = ". To restore only the features or the global state, set it to [\"-*\"]";
+        } else if (!snapshot.featureStates().isEmpty()) {
+            advice = ". To restore system indices, name their features in spec.featureStates";
+        }
+        obstacles.add(new Obstacle(
+                SnapshotReason.NothingToRestore,
+                "spec.indices matches no index and no data stream in the snapshot"
+                        + (coverage.skipped().isEmpty() ? "" : ", except " + coverage.describeSkipped())
+                        + advice));
     }
 
     private static void checkNames(Map<String, String> targets, List<String> streams, List<Obstacle> obstacles) {

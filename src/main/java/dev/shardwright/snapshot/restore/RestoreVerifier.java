@@ -84,7 +84,9 @@ record RestoreVerifier(
     }
 
     private Map<String, String> exceptions(Counts expected) {
-        return Comparison.exceptions(record.targets().keySet(), record.missing(), expected);
+        Map<String, String> exceptions = Comparison.exceptions(record.targets().keySet(), record.missing(), expected);
+        record.coverage().excused().forEach(exceptions::putIfAbsent);
+        return exceptions;
     }
 
     private static List<CountIndex> indices(Collection<String> names, Function<String, Integer> shards) {

@@ -1,12 +1,14 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.Copies;
+import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.api.snapshot.VerificationResult;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.clusters.ErrorText;
 import dev.shardwright.snapshot.clusters.TargetCluster;
@@ -15,7 +17,6 @@ import dev.shardwright.snapshot.reconcile.Marks;
 import dev.shardwright.snapshot.reconcile.OwnObjects;
 import dev.shardwright.snapshot.reconcile.Progress;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
-import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
@@ -23,8 +24,12 @@ import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The steps of a restore, from top to bottom. Before anything is changed in Elasticsearch, the status contains a record
@@ -70,6 +75,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 record = start(record);
             }
             if (isBefore(Step.Verifying)) {
+                record = disableLifecycles(record);
                 waitForShards(record);
             }
             if (isBefore(Step.PuttingBack)) {
@@ -128,13 +134,14 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 place,
                 facts,
                 references.counts(run.resource(), place.snapshot()),
-                () -> references.pods(run.resource(), place));
+                () -> references.pods(run.resource(), place),
+                MountCheck.Repositories.of(cluster(place)));
     }
 
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
     private Place chosen(Place place) {
         return place.snapshot().equals(LatestSnapshot.WANTED)
-                ? place.with(LatestSnapshot.of(cluster(place).require(api -> api.snapshots(place.repository()))))
+                ? place.with(LatestSnapshot.of(cluster(place).require(api -> api.snapshots(place.repository())), spec()))
                 : place;
     }
 
@@ -152,11 +159,36 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      * they are changed.
      */
     private RestoreRecord start(RestoreRecord record) {
-        RestoreMark.running(status(), record).write(run.resource(), cluster(record.place()));
-        Map<String, RestoredIndex> indices = new RestoreStarter(cluster(record.place()), spec(), record).start();
-        RestoreRecord started = record.made() == null ? record.withRestored(indices) : record;
+        RestoreRecord found = new RestoreStarter(
+                        cluster(record.place()),
+                        run.resource(),
+                        record,
+                        next -> run.write(report(record).recorded(next)))
+                .start();
+        RestoreRecord started = record.made() == null ? withExcuses(found, record) : record;
         run.write(report(record).restoring(started));
         return started;
+    }
+
+    /** Members of data streams that were found after the start may not be in the counts. */
+    private RestoreRecord withExcuses(RestoreRecord started, RestoreRecord planned) {
+        Set<String> added = new TreeSet<>(started.targets().keySet());
+        added.removeAll(planned.targets().keySet());
+        Map<String, String> excused = new TreeMap<>(started.coverage().excused());
+        if (!added.isEmpty() && spec().compareWith() == null) {
+            counts(started).ifPresent(counts -> added.stream()
+                    .filter(index -> !counts.indices().containsKey(index))
+                    .forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED)));
+        }
+        return started.with(started.coverage().toBuilder().excused(excused).build());
+    }
+
+    private RestoreRecord disableLifecycles(RestoreRecord record) {
+        RestoreRecord next = RestoredStreams.disableLifecycles(cluster(record.place()), record);
+        if (!next.equals(record)) {
+            run.write(report(record).recorded(next));
+        }
+        return next;
     }
 
     private void waitForShards(RestoreRecord record) {
@@ -173,7 +205,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         });
         RestoreMark.running(status(), record).write(run.resource(), cluster(record.place()));
         // The status can be outdated: if the restore has ended, the settings were already set back.
-        if (!RestoreProgress.of(cluster(record.place()), record.targetNames()).isDone()) {
+        if (!RestoreProgress.of(cluster(record.place()), record).isDone()) {
             record.speedUp(TemporarySettings.of(spec().indexSettings()))
                     .apply(cluster(record.place())); // if the cluster refuses them, the restore only takes longer
         }
@@ -200,16 +232,13 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         }
         Comparison comparison =
                 new RestoreVerifier(run, references, clusters, cluster(record.place()), record).compare(progress);
-        if (comparison.agrees()) {
-            run.write(report(record).compared(comparison.result(null)));
-            return;
-        }
-        boolean stored = objects.write(run.resource(), MismatchFile.of(run.resource(), comparison.mismatches()));
-        run.write(report(record)
-                .differing(
-                        comparison.result(stored ? MismatchFile.name(run.resource()) : null),
-                        comparison.reason(),
-                        comparison.describe()));
+        List<Mismatch> all = comparison.forFile();
+        boolean stored = !all.isEmpty() && objects.write(run.resource(), MismatchFile.of(run.resource(), all));
+        VerificationResult result = comparison.result(stored ? MismatchFile.name(run.resource()) : null);
+        run.write(
+                comparison.agrees()
+                        ? report(record).compared(result)
+                        : report(record).differing(result, comparison.reason(), comparison.describe()));
     }
 
     /** Sets settings back, and opens indices that were closed but not overwritten. */
@@ -225,7 +254,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      * restore a shard.
      */
     private RestoreProgress progress(RestoreRecord record) {
-        RestoreProgress progress = RestoreProgress.of(cluster(record.place()), record.targetNames());
+        RestoreProgress progress = RestoreProgress.of(cluster(record.place()), record);
         progress.failure().ifPresent(why -> {
             throw new FailedException(
                     SnapshotReason.RestoreFailed, "Elasticsearch could not restore " + ErrorText.steady(why));

@@ -22,9 +22,10 @@ import java.util.TreeMap;
  * @param compared the number of compared documents
  * @param differ documents that differ or are missing
  * @param unknown indices whose documents could not be compared
+ * @param unsampled indices without sample documents, if other indices have some
  */
-record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unknown) {
-    static final SampleComparison NONE = new SampleComparison(0, List.of(), List.of());
+record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unknown, List<Mismatch> unsampled) {
+    static final SampleComparison NONE = new SampleComparison(0, List.of(), List.of(), List.of());
 
     /** The documents that must be read for the comparison, by the new name of their index. */
     static Map<String, List<DocumentKey>> keys(Map<String, String> targets, Counts expected) {
@@ -49,6 +50,8 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
         int compared = 0;
         List<Mismatch> differ = new ArrayList<>();
         List<Mismatch> unknown = new ArrayList<>();
+        List<Mismatch> unsampled = new ArrayList<>();
+        boolean hasSamples = !keys(targets, expected).isEmpty();
         for (Map.Entry<String, String> target : new TreeMap<>(targets).entrySet()) {
             IndexCount should = expected.indices().get(target.getKey());
             if (should == null || !should.isCounted()) {
@@ -56,7 +59,11 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
             }
             String index = target.getValue();
             if (should.samples() == null || (should.samples().isEmpty() && should.highest() > 0)) {
-                unknown.add(unknown(index, "the Snapshot has no sample documents of it"));
+                if (hasSamples) {
+                    unsampled.add(unknown(index, "only its documents were counted: the Snapshot has no samples of it"));
+                } else {
+                    unknown.add(unknown(index, "the Snapshot has no sample documents of it"));
+                }
             } else if (!should.samples().isEmpty()) {
                 switch (found.get(index)) {
                     case null -> unknown.add(unknown(index, "its sample documents were not read"));
@@ -76,7 +83,7 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
                 }
             }
         }
-        return new SampleComparison(compared, differ, unknown);
+        return new SampleComparison(compared, differ, unknown, unsampled);
     }
 
     private static Mismatch unknown(String index, String why) {
@@ -103,7 +110,11 @@ record SampleComparison(int compared, List<Mismatch> differ, List<Mismatch> unkn
             if (!sample.isOfSameWrite(document)) {
                 return exact ? REWRITTEN : PASSED_OVER;
             }
-            return sample.hasContentOf(document) ? SAME : OTHER_CONTENT;
+            if (sample.hasContentOf(document)) {
+                return SAME;
+            }
+            // Without sequence numbers, other content may come from a later write.
+            return exact || sample.seqNo() != Document.NO_SEQUENCE_NUMBER ? OTHER_CONTENT : PASSED_OVER;
         }
     }
 }

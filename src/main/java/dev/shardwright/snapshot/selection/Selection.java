@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.Reply;
 import dev.shardwright.elasticsearch.ServerIdentity;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -25,14 +26,26 @@ import java.util.stream.Stream;
  * @param unreadable the indices in it whose settings are not known. They are in {@code names} like all others
  * @param missing names that are listed and select nothing
  * @param system  names that are listed and stand for system indices, which the server stores only with their feature
+ * @param members the indices of each selected data stream
  */
 public record Selection(
         List<String> names,
         List<IndexDetails> indices,
         List<Unreadable> unreadable,
         List<String> missing,
-        List<String> system) {
+        List<String> system,
+        Map<String, List<String>> members) {
     private static final Pattern WITHOUT_FEATURES = Pattern.compile("7\\.([0-9]|1[01])\\..*");
+
+    /** A selection without data streams. */
+    public Selection(
+            List<String> names,
+            List<IndexDetails> indices,
+            List<Unreadable> unreadable,
+            List<String> missing,
+            List<String> system) {
+        this(names, indices, unreadable, missing, system, Map.of());
+    }
 
     /** What decides whether an index is selected. */
     private record Candidate(String name, List<String> aliases, boolean hidden, boolean system) {
@@ -131,7 +144,8 @@ public record Selection(
                         .filter(i -> chosen.contains(i.name()))
                         .toList(),
                 unknown.stream().filter(n -> !system.contains(n)).toList(),
-                unknown.stream().filter(system::contains).toList());
+                unknown.stream().filter(system::contains).toList(),
+                chosenStreams.stream().collect(Collectors.toMap(DataStreamInfo::name, DataStreamInfo::all)));
     }
 
     private static Set<String> names(List<Candidate> indices, List<DataStreamInfo> streams) {
@@ -155,10 +169,5 @@ public record Selection(
 
     private static boolean isDotted(String name) {
         return name.startsWith(".");
-    }
-
-    /** Whether an index in a snapshot belongs to a data stream or to its failure store, by its name. */
-    public static boolean isBackingIndex(String stream, String index) {
-        return index.matches("\\.(ds|fs)-" + Pattern.quote(stream) + "-([0-9]{4}\\.[0-9]{2}\\.[0-9]{2}-)?[0-9]{6,}");
     }
 }

@@ -80,4 +80,14 @@ class SnapshotStreamsTest {
         assertThat(world.status().documents()).isZero();
         assertThat(world.succeeded().getMessage()).contains("restored-old (cold/of-ilm)");
     }
+
+    @Test
+    void warmAndHotIndicesTogetherAreRefusedBeforeTheSnapshotStarts() {
+        streamWith("warm").settings.put("index.migration.state", "WARM");
+
+        assertThat(world.run()).isTrue();
+
+        assertThat(world.succeeded().getReason()).isEqualTo("WarmIndices");
+        assertThat(cluster.snapshots).isEmpty();
+    }
 }

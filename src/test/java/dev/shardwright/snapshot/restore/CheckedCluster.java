@@ -123,7 +123,7 @@ class CheckedCluster extends FakeElasticsearch {
         }
         for (FakeIndex index : restored) {
             FakeIndex old = before.get(index.name);
-            if (old != null && !isReplaceable(old) && isListed(old)) {
+            if (old != null && !old.system && !isReplaceable(old) && isListed(old)) {
                 violations.add("index " + index.name + " of another client was overwritten");
             }
             made.add(identity(index));

@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.simulation.VirtualClock;
@@ -40,6 +41,8 @@ final class RestoreStory extends RestoreWorld {
 
     private static final ClusterResolver.Lookup NO_CLUSTER =
             new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is no ElasticCluster es");
+
+    private static final String SYSTEM = ".security-7";
 
     private final Random random;
     /** Indices that were open before the restore, according to the record. */
@@ -182,8 +185,11 @@ final class RestoreStory extends RestoreWorld {
                 cluster.indices.put(target, before);
             }
         }
-        counts = CountsFile.read(
-                CountsFile.of(new ObjectMeta(), new Counts(CheckedCluster.SNAPSHOT, List.of(), expected)));
+        Counts counted = new Counts(CheckedCluster.SNAPSHOT, List.copyOf(expected.keySet()), expected);
+        if (!overwrite && random.nextBoolean()) {
+            counted = withStreams(counted);
+        }
+        counts = CountsFile.read(CountsFile.of(new ObjectMeta(), counted));
         List<String> spec = new ArrayList<>();
         spec.add("conflict: " + (overwrite ? Conflict.Overwrite : Conflict.Fail));
         spec.add("verification: "
@@ -194,11 +200,32 @@ final class RestoreStory extends RestoreWorld {
             refused = random.nextInt(4) == 0;
             spec.add("partial: " + !refused);
         }
+        if (random.nextInt(4) == 0) {
+            FakeIndex system = store(SYSTEM, 1);
+            system.system = true;
+            originalSettings.put(SYSTEM, system.settings);
+            spec.add("featureStates: [security]");
+        }
+        if (!stored().streams.isEmpty()) {
+            spec.add("indices: [events]");
+        }
         if (renamed) {
             spec.add("rename: {pattern: '(.+)', replacement: 'r-$1'}");
         }
         resource = RestoreResources.restore(spec.toArray(String[]::new));
         trace(String.join(", ", spec) + " " + cluster.indices.keySet() + " of " + cluster.stored.keySet());
+    }
+
+    /** All indices become members of a data stream. The counts may not show that, or not of which one. */
+    private Counts withStreams(Counts counted) {
+        List<String> members = List.copyOf(cluster.stored.keySet());
+        stored().streams.add(new DataStreamInfo("events", members, List.of(), false, false, random.nextBoolean()));
+        Counts listed = new Counts(counted.snapshot(), List.of("events"), counted.indices(), "2026-05-01T10:59:00Z");
+        return switch (random.nextInt(3)) {
+            case 0 -> listed.withStreams(Map.of("events", members));
+            case 1 -> listed;
+            default -> cluster.stored.values().stream().anyMatch(i -> i.lacking) ? listed : counted;
+        };
     }
 
     @Override
@@ -325,7 +352,7 @@ final class RestoreStory extends RestoreWorld {
 
     private void interfere() {
         interfered = true;
-        List<FakeIndex> all = List.copyOf(cluster.indices.values());
+        List<FakeIndex> all = cluster.indices.values().stream().filter(i -> !i.system).toList();
         FakeIndex index = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
         int what = random.nextInt(11);
         trace("another client: " + what + " " + (index == null ? "" : index.name));
@@ -393,7 +420,7 @@ final class RestoreStory extends RestoreWorld {
     }
 
     private void newIndex() {
-        List<String> names = List.copyOf(cluster.stored.keySet());
+        List<String> names = cluster.stored.keySet().stream().filter(name -> !name.equals(SYSTEM)).toList();
         newIndex((random.nextBoolean() ? "" : "r-") + names.get(random.nextInt(names.size())));
     }
 
@@ -461,11 +488,15 @@ final class RestoreStory extends RestoreWorld {
         if (succeeded.equals("True") && reason.endsWith("Verified") && !reason.equals("NotVerified")) {
             cluster.matchesSnapshot.remove(uncomparedIndex);
             cluster.matchesSnapshot.remove("r-" + uncomparedIndex);
-            int compared = cluster.stored.size() - (uncomparedIndex.isEmpty() ? 0 : 1);
+            int others = (uncomparedIndex.isEmpty() ? 0 : 1) + (cluster.stored.containsKey(SYSTEM) ? 1 : 0);
+            int compared = cluster.stored.size() - others;
+            if (cluster.streams.stream().anyMatch(DataStreamInfo::managed)) {
+                cluster.violations.add("the lifecycle of a restored data stream is enabled");
+            }
             if (cluster.matchesSnapshot.size() != compared || cluster.matchesSnapshot.containsValue(false)) {
                 cluster.violations.add("the Restore is wrongly reported as verified: " + cluster.matchesSnapshot);
             }
-            if (reason.equals("PartlyVerified") == uncomparedIndex.isEmpty()
+            if (reason.equals("PartlyVerified") == (others == 0)
                     || !status.conditions().getFirst().getMessage().contains(uncomparedIndex)) {
                 cluster.violations.add("the index that was not compared is not reported: " + uncomparedIndex);
             }

@@ -110,4 +110,17 @@ class CountsFileTest {
         assertThat(CountsFile.read(new ConfigMapBuilder().withMetadata(META).build()))
                 .isEmpty();
     }
+
+    @Test
+    void countsWithoutMembersAndMountsAreReadAndWrittenAsBefore() {
+        String text = "{\"snapshot\":\"s\",\"names\":[\"logs\"],\"indices\":{\".ds-logs-000001\":{\"uuid\":\"u\","
+                + "\"shards\":1,\"before\":3,\"operations\":3,\"lowest\":3,\"highest\":3,"
+                + "\"origin\":{\"created\":8190021,\"readOnly\":false}}},\"countedAt\":\"2026-05-01T12:00:00Z\"}";
+
+        Counts counts = PackedJson.unpack(text, Counts.class).orElseThrow();
+
+        assertThat(counts.documents()).isEqualTo(3);
+        assertThat(counts.streams()).isNull();
+        assertThat(PackedJson.pack(counts)).isEqualTo(text);
+    }
 }

@@ -1,0 +1,62 @@
+package dev.shardwright.snapshot.restore;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.shardwright.api.Copies;
+import dev.shardwright.kubernetes.ShortList;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a restore does in addition to the indices that it compares, and what it leaves out. It is a part of the record.
+ *
+ * @param excused why indices cannot be compared, by their names in the snapshot
+ * @param skipped why indices and data streams are not restored, by their names in the snapshot
+ * @param guessed whether only their names show which indices belong to the data streams
+ * @param system the system indices that are restored
+ * @param systemBefore the UUIDs that system indices had before, by name
+ * @param onlyState whether spec.indices selects nothing, so that only features and the global state are restored
+ * @param marked whether the cluster had the mark of this Restore before the global state was requested
+ * @param lifecycles the new names of the data streams whose lifecycle is disabled
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
+record Coverage(
+        Map<String, String> excused,
+        Map<String, String> skipped,
+        boolean guessed,
+        List<String> system,
+        Map<String, String> systemBefore,
+        boolean onlyState,
+        boolean marked,
+        List<String> lifecycles) {
+    /** Only indices, all of which are compared. */
+    static final Coverage PLAIN = CoverageBuilder.builder().build();
+
+    Coverage {
+        excused = sorted(excused);
+        skipped = sorted(skipped);
+        system = Copies.of(system);
+        systemBefore = sorted(systemBefore);
+        lifecycles = Copies.of(lifecycles);
+    }
+
+    private static Map<String, String> sorted(Map<String, String> map) {
+        return Collections.unmodifiableMap(new TreeMap<>(Copies.of(map)));
+    }
+
+    CoverageBuilder toBuilder() {
+        return CoverageBuilder.builder(this);
+    }
+
+    /** The indices and data streams that are not restored, each with its reason. */
+    String describeSkipped() {
+        return ShortList.of(
+                skipped.entrySet().stream()
+                        .map(e -> e.getKey() + " (" + e.getValue() + ")")
+                        .toList(),
+                5);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.Wildcards;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the features of Elasticsearch add to a snapshot, in addition to the system indices that the snapshot lists. */
+final class Features {
+    static final String SYSTEM_STREAM = "a system data stream is restored only with the state of its feature";
+
+    /** For the others, the counts or the cluster show it, or Elasticsearch refuses the first request. */
+    private static final Set<String> SYSTEM_STREAMS = Set.of(".fleet-actions-results");
+
+    /** Elasticsearch stores these indices with a feature, but restores them only by their names. */
+    private static final Map<String, List<String>> ASSOCIATED = Map.of(
+            "machine_learning",
+            List.of(".ml-anomalies-*", ".ml-state*", ".ml-stats-*", ".ml-notifications*", ".ml-annotations*"),
+            "transform",
+            List.of(".transform-notifications-*"));
+
+    private Features() {}
+
+    /** The features that a spec restores. */
+    static List<String> of(RestoreSpec spec) {
+        return spec.featureStates().stream().filter(f -> !f.equals("none")).toList();
+    }
+
+    /** Whether a spec restores features or the global state. */
+    static boolean hasState(RestoreSpec spec) {
+        return spec.includeGlobalState() || !of(spec).isEmpty();
+    }
+
+    /** Whether spec.indices excludes everything on purpose. */
+    static boolean excludesAllIndices(RestoreSpec spec) {
+        return !spec.indices().isEmpty() && spec.indices().getLast().equals("-*");
+    }
+
+    static boolean isSystemStream(String name) {
+        return SYSTEM_STREAMS.contains(name);
+    }
+
+    /** The pattern by which an index is associated with one of these features; empty if there is none. */
+    static Optional<String> association(String index, List<String> features) {
+        return features.stream()
+                .flatMap(feature -> ASSOCIATED.getOrDefault(feature, List.of()).stream())
+                .filter(pattern -> Wildcards.match(pattern, index))
+                .findFirst();
+    }
+
+    /** Whether a snapshot has an index that no feature has added. */
+    static boolean hasOtherIndices(SnapshotInfo snapshot) {
+        return snapshot.indices().stream()
+                .anyMatch(index -> snapshot.featureStates().isEmpty()
+                        || !(snapshot.featureIndices().contains(index)
+                                || index.startsWith(".ds-.")
+                                || association(index, snapshot.featureStates()).isPresent()));
+    }
+}

@@ -1,0 +1,237 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.Wildcards;
+import dev.shardwright.snapshot.selection.Expressions;
+import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.IndexCount;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects what a spec restores from a snapshot, by the names in the snapshot. It has no side effects. */
+final class RestoreSelection {
+    private static final String OF_FEATURE = "Elasticsearch has stored it with the state of a feature";
+    static final String NOT_LISTED = "the Snapshot did not list it before it started";
+
+    private final RestoreSpec spec;
+    private final SnapshotInfo snapshot;
+    private final Optional<Counts> counts;
+    private final RestoreFacts facts;
+    private final Expressions wanted;
+    private final Set<String> plainNames;
+    private final StreamMembers members;
+
+    private final Set<String> streams = new TreeSet<>();
+    /** The data streams whose indices are restored without them. */
+    private final Set<String> dissolved = new TreeSet<>();
+
+    private final Set<String> alone = new TreeSet<>();
+    private final Set<String> ofStreams = new TreeSet<>();
+    private final Set<String> possible = new TreeSet<>();
+    private final Map<String, String> excused = new TreeMap<>();
+    private final Map<String, String> skipped = new TreeMap<>();
+    private final boolean isEmpty;
+
+    RestoreSelection(RestoreSpec spec, SnapshotInfo snapshot, Optional<Counts> counts, RestoreFacts facts) {
+        this.spec = spec;
+        this.snapshot = snapshot;
+        this.counts = counts;
+        this.facts = facts;
+        this.wanted = new Expressions(spec.indices().isEmpty() ? List.of("*", ".*") : spec.indices());
+        this.plainNames = wanted.plainNames().collect(Collectors.toSet());
+        this.members = new StreamMembers(snapshot, counts);
+        List<String> indices = snapshot.indices().stream()
+                .filter(index -> !snapshot.featureIndices().contains(index))
+                .toList();
+        snapshot.dataStreams().forEach(this::selectStream);
+        if (spec.mountedIndices() == RestoreSpec.MountedIndices.Skip) {
+            indices.stream().filter(this::isMounted).forEach(index -> dissolved.addAll(members.streamsOf(index)));
+            dissolved.retainAll(streams);
+            streams.removeAll(dissolved);
+            dissolved.forEach(s -> skipped.put(s, "it has a mounted index, so its other indices are restored alone"));
+        }
+        indices.forEach(this::selectIndex);
+        isEmpty = streams.isEmpty() && alone.isEmpty();
+        if (counts.isPresent() && spec.compareWith() == null) {
+            Stream.concat(alone.stream(), ofStreams.stream())
+                    .filter(members::wasNotListed)
+                    .forEach(index -> excused.put(index, NOT_LISTED));
+        }
+        if (!Features.of(spec).isEmpty()) {
+            indices.forEach(this::selectWithFeature);
+        }
+    }
+
+    private void selectStream(String stream) {
+        if (!selects(stream) || isLeftToFeatures(stream)) {
+            return;
+        }
+        boolean isSystem = !snapshot.featureStates().isEmpty()
+                && (Features.isSystemStream(stream)
+                        || (stream.startsWith(".") && members.wasNotListed(stream))
+                        || facts.streams().stream().anyMatch(s -> s.system() && s.name().equals(stream)));
+        if (isSystem) {
+            skipped.put(stream, Features.SYSTEM_STREAM);
+        } else {
+            streams.add(stream);
+        }
+    }
+
+    private void selectIndex(String index) {
+        List<String> own = members.streamsOf(index);
+        if (!own.isEmpty() && streams.containsAll(own)) {
+            ofStreams.add(index);
+        } else if (own.isEmpty() ? isSelectedIndex(index) : isSelectedMember(index, own)) {
+            if (isMounted(index) && spec.mountedIndices() == RestoreSpec.MountedIndices.Skip) {
+                skipped.put(index, "it is mounted, and spec.mountedIndices is Skip");
+            } else {
+                alone.add(index);
+            }
+        } else if (own.isEmpty()
+                ? members.areGuessed() && !streams.isEmpty()
+                : own.stream().anyMatch(streams::contains)) {
+            possible.add(index);
+        }
+    }
+
+    private boolean isSelectedIndex(String index) {
+        if (!selects(index) || isLeftToFeatures(index)) {
+            return false;
+        }
+        Optional<String> excluded =
+                members.doubtfulStreamOf(index).filter(stream -> !streams.contains(stream) && isMatched(stream));
+        if (excluded.isPresent() && !plainNames.contains(index)) {
+            skipped.put(index, "it may belong to data stream " + excluded.get() + ": name it in spec.indices");
+            return false;
+        }
+        // A new cluster creates some of these indices by itself, and they must not prevent the restore of all others.
+        boolean wouldConflict = spec.indices().isEmpty()
+                && counts.isEmpty()
+                && spec.rename() == null
+                && spec.conflict() == RestoreSpec.Conflict.Fail;
+        return !wouldConflict
+                || Features.association(index, snapshot.featureStates())
+                        .map(pattern -> isFree(index, pattern))
+                        .orElse(true);
+    }
+
+    /** A pattern that is meant for data streams never selects an index without its data stream. */
+    private boolean isSelectedMember(String index, List<String> own) {
+        return own.stream().anyMatch(dissolved::contains)
+                || (selects(index)
+                        && own.stream().noneMatch(stream -> Features.SYSTEM_STREAM.equals(skipped.get(stream)))
+                        && (plainNames.contains(index)
+                                || (!index.startsWith(".") && own.stream().noneMatch(this::isMatched))));
+    }
+
+    /** A feature is not complete without its associated indices, but they overwrite nothing unless they are named. */
+    private void selectWithFeature(String index) {
+        boolean isExcluded = spec.indices().stream()
+                .anyMatch(e -> e.startsWith("-") && !e.equals("-*") && Wildcards.match(e.substring(1), index));
+        if (isExcluded
+                || alone.contains(index)
+                || skipped.containsKey(index)
+                || !members.streamsOf(index).isEmpty()) {
+            return;
+        }
+        Optional<String> pattern = Features.association(index, Features.of(spec));
+        if (pattern.isEmpty()) {
+            if (isLeftToFeatures(index)
+                    && Features.association(index, snapshot.featureStates()).isEmpty()) {
+                skipped.put(index, OF_FEATURE + ": name it in spec.indices");
+            }
+        } else if (spec.rename() != null) {
+            skipped.put(index, "its feature needs it under this name: restore it without spec.rename");
+        } else if (isFree(index, pattern.get())) {
+            alone.add(index);
+            possible.remove(index);
+            excused.put(index, OF_FEATURE);
+        }
+    }
+
+    /** The indices of one pattern share their aliases, so they cannot be mixed with those of the cluster. */
+    private boolean isFree(String index, String pattern) {
+        boolean isFree = facts.indexNames().noneMatch(name -> Wildcards.match(pattern, name));
+        if (!isFree) {
+            skipped.put(index, "the cluster has its own " + pattern + ": delete these, and name it in spec.indices");
+        }
+        return isFree;
+    }
+
+    /** Without spec.indices, what the features have added to the snapshot is restored only with them. */
+    private boolean isLeftToFeatures(String name) {
+        return spec.indices().isEmpty()
+                && !snapshot.featureStates().isEmpty()
+                && name.startsWith(".")
+                && counts.filter(c -> !c.indices().containsKey(name) && !c.names().contains(name))
+                        .isPresent();
+    }
+
+    private boolean selects(String name) {
+        return wanted.selects(name, name.startsWith("."));
+    }
+
+    /** Whether an entry of the list matches the name, even if a later one excludes it. */
+    private boolean isMatched(String name) {
+        return wanted.list().stream().anyMatch(expression -> Wildcards.match(expression, name));
+    }
+
+    private boolean isMounted(String index) {
+        return counts.map(c -> c.indices().get(index))
+                .flatMap(IndexCount::mount)
+                .isPresent();
+    }
+
+    /** Whether spec.indices selects nothing. */
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
+    Set<String> streams() {
+        return streams;
+    }
+
+    /** The indices that are requested by their names. */
+    Set<String> alone() {
+        return alone;
+    }
+
+    /** The indices that are restored with their data streams. */
+    Set<String> ofStreams() {
+        return ofStreams;
+    }
+
+    /** Other indices that may belong to these data streams. */
+    Set<String> possible() {
+        return possible;
+    }
+
+    Coverage coverage() {
+        List<String> system = Features.of(spec).stream()
+                .flatMap(feature -> snapshot.indicesByFeature().getOrDefault(feature, List.of()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        Map<String, String> before = new TreeMap<>();
+        if (!Features.of(spec).isEmpty()) {
+            facts.indices().stream()
+                    .filter(index -> index.system().orElse(false) || system.contains(index.name()))
+                    .forEach(index -> before.put(index.name(), index.uuid()));
+        }
+        return CoverageBuilder.builder()
+                .excused(excused)
+                .skipped(skipped)
+                .guessed(members.areGuessed() && !streams.isEmpty())
+                .system(system)
+                .systemBefore(before)
+                .onlyState(isEmpty && Features.hasState(spec))
+                .build();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
+import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.ShardRecovery;
+import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.snapshot.reconcile.Marks;
+import dev.shardwright.workflow.FailedException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What the cluster shows about a restore of features and of the global state. Elasticsearch accepts such a restore any
+ * number of times, and each time the changes since the last one are lost.
+ */
+record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord record) {
+
+    /** Whether the cluster has the mark of this run of the Restore. A restore of the global state removes it. */
+    boolean hasMark() {
+        return Optional.ofNullable(new Marks(cluster).all().get(RestoreMark.name(restore)))
+                .map(RestoreMark::read)
+                .filter(mark -> restore.getStatus().startedAt().equals(mark.startedAt()))
+                .isPresent();
+    }
+
+    /** Whether the system indices were restored. Elasticsearch replaces all of them in one step, with new UUIDs. */
+    boolean hasSystemIndices() {
+        List<String> all = record.coverage().system();
+        if (all.isEmpty()) {
+            return false;
+        }
+        List<String> replaced = replaced(all);
+        if (replaced.isEmpty()) {
+            return false;
+        }
+        boolean isCopying = cluster.ask(api -> api.systemShardStates(replaced)).stream()
+                .flatMap(index -> index.copies().stream())
+                .anyMatch(copy -> isOurs(copy.source()));
+        if (isCopying || replaced.stream().anyMatch(this::wasRecovered)) {
+            return true;
+        }
+        if (replaced.size() < all.size()) {
+            return false;
+        }
+        throw new FailedException(
+                SnapshotReason.IndexOriginUnknown,
+                "system index " + replaced.getFirst() + " is new since the check, but Elasticsearch does not say whether"
+                        + " it comes from this snapshot. The restore is not repeated: check the feature, and create a"
+                        + " new Restore if it has not been restored");
+    }
+
+    /** Elasticsearch refuses every request that names one of some system indices. */
+    private boolean wasRecovered(String index) {
+        return cluster.ask(api -> api.recoveries(List.of(index)))
+                        instanceof Outcome.Accepted<List<ShardRecovery>>(var recoveries)
+                && recoveries.stream().anyMatch(shard -> isOurs(shard.source()));
+    }
+
+    private boolean isOurs(Optional<ShardRecovery.Source> source) {
+        return source.filter(s -> s.repository().equals(record.place().repository())
+                        && s.snapshot().equals(record.place().snapshot()))
+                .isPresent();
+    }
+
+    private List<String> replaced(List<String> names) {
+        return cluster.require(api -> IndexList.of(api, names::contains)).stream()
+                .filter(index -> names.contains(index.name())
+                        && !index.uuid().equals(record.coverage().systemBefore().get(index.name())))
+                .map(IndexDetails::name)
+                .toList();
+    }
+
+    /** The record with the indices of the restored system data streams, which a snapshot does not list by feature. */
+    RestoreRecord withSystemStreams() {
+        if (Features.of(restore.getSpec()).isEmpty()) {
+            return record;
+        }
+        Set<String> system = new TreeSet<>(record.coverage().system());
+        Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
+        for (DataStreamInfo stream : cluster.ask(DataApi::dataStreams)) {
+            if (stream.system() && system.addAll(replaced(stream.all()))) {
+                skipped.remove(stream.name());
+            }
+        }
+        return record.with(record.coverage().toBuilder()
+                .system(List.copyOf(system))
+                .skipped(skipped)
+                .build());
+    }
+}

@@ -1,0 +1,110 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
+import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.snapshot.clusters.ErrorText;
+import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.workflow.FailedException;
+import dev.shardwright.workflow.WaitingException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The data streams of a restore as the cluster shows them. Only this shows for certain which indices Elasticsearch has
+ * restored with them.
+ *
+ * @param record the record with these indices
+ * @param found the data streams that exist under the new names
+ */
+record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
+
+    /** Sends no request for a restore without data streams. */
+    static RestoredStreams read(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), List.of());
+        Set<String> names = record.streams().stream().map(renamed::of).collect(Collectors.toSet());
+        List<DataStreamInfo> found = names.isEmpty()
+                ? List.of()
+                : cluster.ask(DataApi::dataStreams).stream()
+                        .filter(stream -> names.contains(stream.name()))
+                        .toList();
+        if (found.isEmpty()) {
+            return new RestoredStreams(record, found);
+        }
+        Set<String> members = found.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
+        Map<String, String> targets = new TreeMap<>(record.targets());
+        Map<String, List<Integer>> missing = new TreeMap<>(record.missing());
+        Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
+        if (record.coverage().guessed()) {
+            Set<String> requested = Set.copyOf(record.names());
+            record.targets().forEach((source, target) -> {
+                if (!requested.contains(source) && !members.contains(target)) {
+                    targets.remove(source);
+                    skipped.put(source, "it is not in the restored data stream: restore it alone, by its name");
+                }
+            });
+        }
+        if (!Set.copyOf(targets.values()).containsAll(members)) {
+            SnapshotInfo snapshot = snapshot(cluster, record.place());
+            // A member that the snapshot does not have comes from a later rollover.
+            snapshot.indices().stream()
+                    .filter(index -> members.contains(renamed.ofMember(index)))
+                    .filter(index -> !record.targets().containsValue(renamed.ofMember(index))
+                            && !snapshot.featureIndices().contains(index))
+                    .forEach(index -> targets.put(index, renamed.ofMember(index)));
+            missing.putAll(MissingShards.of(targets::containsKey, snapshot));
+            skipped.keySet().removeAll(targets.keySet());
+        }
+        List<String> lifecycles = found.stream()
+                .filter(stream -> stream.managed() && spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove)
+                .map(DataStreamInfo::name)
+                .toList();
+        return new RestoredStreams(
+                record.withIndices(record.names(), targets, missing)
+                        .with(record.coverage().toBuilder()
+                                .skipped(skipped)
+                                .lifecycles(lifecycles)
+                                .build()),
+                found);
+    }
+
+    private static SnapshotInfo snapshot(TargetCluster cluster, RestoreRecord.Place place) {
+        return cluster.require(api -> api.snapshot(place.repository(), place.snapshot()))
+                .orElseThrow(() -> new FailedException(
+                        SnapshotReason.SnapshotMissing,
+                        "snapshot " + place.snapshot() + " was deleted, so it is not known which indices of the data"
+                                + " streams come from it: check them yourself"));
+    }
+
+    /**
+     * Disables the lifecycles in a record. Without their ILM policies, these would also manage the indices that ILM has
+     * kept. A server without the request does not run lifecycles either.
+     *
+     * @return the record with the lifecycles that are disabled
+     */
+    static RestoreRecord disableLifecycles(TargetCluster cluster, RestoreRecord record) {
+        List<String> disabled = new ArrayList<>();
+        for (String stream : record.coverage().lifecycles()) {
+            if (!(cluster.ask(api -> api.enableStreamLifecycle(stream, false))
+                    instanceof Outcome.Refused<Done>(var why))) {
+                disabled.add(stream);
+            } else if (!why.isUnknownRequest()) {
+                throw new WaitingException(
+                        SnapshotReason.Refused,
+                        "the lifecycle of data stream " + stream + " could not be disabled, and may delete restored"
+                                + " indices: " + ErrorText.of(why)
+                                + " To continue, remove it: DELETE /_data_stream/" + stream + "/_lifecycle");
+            }
+        }
+        return record.with(record.coverage().toBuilder().lifecycles(disabled).build());
+    }
+}
