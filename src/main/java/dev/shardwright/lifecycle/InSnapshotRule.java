@@ -7,6 +7,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
+import dev.shardwright.snapshot.verification.Mount;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,14 @@ import java.util.Optional;
  */
 final class InSnapshotRule {
     private InSnapshotRule() {}
+
+    /** Why no later snapshot has the documents of an index either; empty if one can have them. */
+    static Optional<String> neverStored(IndexDetails index) {
+        return Mount.of(index)
+                .map(mount -> "it is mounted from " + mount.repository() + "/" + mount.snapshot()
+                        + ", so other snapshots have none of its documents. Delete it yourself, or exclude it in"
+                        + " spec.indices");
+    }
 
     /** Why the counts of a snapshot do not show that it has an index; empty if they do. */
     static Optional<String> uncounted(IndexDetails index, SnapshotLookup.Found requiredSnapshot) {
@@ -43,7 +52,8 @@ final class InSnapshotRule {
      */
     static Optional<String> blocker(
             IndexDetails index, SnapshotLookup.Found requiredSnapshot, Counted now, Optional<SnapshotInfo> stored) {
-        return uncounted(index, requiredSnapshot)
+        return neverStored(index)
+                .or(() -> uncounted(index, requiredSnapshot))
                 .or(() -> missing(index, requiredSnapshot, stored))
                 .or(() -> switch (now) {
                     case Counted.Not(var why) -> Optional.of("its documents cannot be counted: " + why);

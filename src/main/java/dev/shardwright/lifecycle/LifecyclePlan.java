@@ -186,6 +186,11 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
 
         private Optional<Step> ifInSnapshot(Step deletion) {
             IndexDetails index = deletion.index();
+            Optional<String> never = InSnapshotRule.neverStored(index);
+            if (never.isPresent()) {
+                keep(index, LifecycleReason.NotInSnapshot, never.get());
+                return Optional.empty();
+            }
             if (requiredSnapshot == null) {
                 requiredSnapshot = source.get();
             }

@@ -92,6 +92,19 @@ class LifecycleWorkflowTest {
     }
 
     @Test
+    void aSnapshotHasNoDocumentsOfAMountedIndex() {
+        FakeIndex old = world.add("app-2024.02.01", 5);
+        old.settings.put("index.store.type", "snapshot");
+        old.settings.put("index.store.snapshot.repository_name", "cold");
+        old.settings.put("index.store.snapshot.snapshot_name", "first");
+        world.takeSnapshot();
+        world.runFor(HOUR);
+
+        assertThat(world.cluster.changes).isEmpty();
+        assertThat(world.kept(old.name)).startsWith("NotInSnapshot: it is mounted from cold/first");
+    }
+
+    @Test
     void aSnapshotThatIsGoneFromTheRepositoryDoesNotCount() {
         world.add("app-2024.02.01", 5);
         world.takeSnapshot();
