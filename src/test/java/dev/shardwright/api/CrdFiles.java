@@ -152,9 +152,12 @@ final class CrdFiles {
         finish(schema)
                 .maxValueLength("spec.repository.settings", LONGEST_NAME)
                 .maxItemLength("spec.indices", LONGEST_NAME)
+                .maxItemLength("spec.ignoreIndexSettings", LONGEST_NAME)
+                .maxItemLength("spec.definitions.include", LONGEST_NAME)
+                .maxItemLength("spec.definitions.skip", LONGEST_NAME)
                 .fixedOnceStarted(
-                        "the spec cannot change after the Migration has started, except for cutover: create a new"
-                                + " Migration",
+                        "the spec cannot change after the Migration has started, except for cutover, definitions and"
+                                + " ignoreIndexSettings: create a new Migration",
                         "source",
                         "target",
                         "repository",

@@ -3,7 +3,7 @@ package dev.shardwright.e2e.harness;
 /** The memory of nodes in tests. The images of dev/images need less than the official ones, which the samples are for. */
 final class NodeMemory {
     /** dev/e2e sets it if the nodes pull their images from the registry. */
-    private static final boolean OFFICIAL = "official".equals(System.getenv("E2E_ELASTICSEARCH_IMAGE"));
+    static final boolean OFFICIAL = "official".equals(System.getenv("E2E_ELASTICSEARCH_IMAGE"));
 
     private static final String OF_SAMPLES = "1536Mi";
 

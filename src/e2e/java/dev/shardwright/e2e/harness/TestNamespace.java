@@ -1,5 +1,8 @@
 package dev.shardwright.e2e.harness;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Migration;
@@ -127,9 +130,18 @@ public final class TestNamespace implements AutoCloseable {
     public HasMetadata apply(HasMetadata item) {
         String namespace = item.getMetadata().getNamespace();
         boolean clusterWide = "Namespace".equals(item.getKind());
-        var resource = client.resource(item);
+        var resource = client.resource(forImage(item));
         var placed = clusterWide ? resource : resource.inNamespace(namespace == null ? name : namespace);
         return placed.fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
+    }
+
+    private static HasMetadata forImage(HasMetadata item) {
+        if (!NodeMemory.OFFICIAL || !"ElasticCluster".equals(item.getKind())) {
+            return item;
+        }
+        JsonNode cluster = Serialization.unmarshal(Serialization.asJson(item), JsonNode.class);
+        InstanceMetadata.turnOff(cluster);
+        return Serialization.unmarshal(cluster.toString(), GenericKubernetesResource.class);
     }
 
     /** The decoded value of a key in a Secret. */
