@@ -285,6 +285,7 @@ class DrillRuleTest {
         assertThat(restore.getSpec().clusterRef().name()).isEqualTo("nightly-drill");
         assertThat(restore.getSpec().repositoryRef().name()).isEqualTo("nightly-drill");
         assertThat(restore.getSpec().rename()).isNull();
+        assertThat(restore.getSpec().mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         scene.drill(DUE, RUN);
 
         ElasticCluster cluster = created(ElasticCluster.class, scene.settled(NOW));
@@ -357,7 +358,7 @@ class DrillRuleTest {
 
         // The permission was revoked during a drill. A cluster that cannot be deleted delays no snapshot.
         scene.clusters.add(scene.identify(
-                TemporaryCluster.create(scene.schedule, scene.clusters.getFirst(), Scene.at(DUE)), "nightly-drill"));
+                TemporaryCluster.createCluster(scene.view(), Scene.at(DUE)), "nightly-drill"));
         assertThat(scene.settled(NOW).change()).isEmpty();
         assertThat(scene.settled("2026-11-23T02:00:00Z").change()).get().isInstanceOf(Create.class);
     }
