@@ -12,6 +12,7 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.IndexSeries;
 import dev.shardwright.e2e.harness.MovingWriter;
 import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Operator;
@@ -52,6 +53,7 @@ class C03MigrationTest {
         OpenSearch target = OpenSearch.deploy(targetNamespace, s3);
         Elastic from = source.api();
         Elastic to = target.api();
+        IndexSeries series = new IndexSeries("orders").install(from);
         createIndex(from, "orders", 5_000);
         createIndex(from, "people", 3_000);
         Resources resources = new Resources(sourceNamespace);
@@ -80,7 +82,7 @@ class C03MigrationTest {
         assertThat(to.count("orders")).as("documents counted through the alias").isEqualTo(5_001);
         assertThat(settings(to, "moved-orders")).isEqualTo("0 7s");
         assertThat(from.refusal("PUT", "/orders/_doc/later", "{}")).contains("cluster_block_exception");
-        to.send("PUT", "/orders/_doc/new", "{}");
+        series.assertWorks(to, "orders");
 
         resources.apply("Migration", "move", spec.formatted(source.url(), target.url(), "RollBack"));
         resources.await(Migration.class, "move", "Succeeded", "False", "RolledBack", SOON);
@@ -111,6 +113,7 @@ class C03MigrationTest {
         Cluster after = namespace.apply(next);
         Elastic from = before.awaitGreen().elastic();
         Elastic to = after.awaitGreen().elastic();
+        IndexSeries series = new IndexSeries("orders").install(from);
         createIndex(from, "orders", 20_000);
         createIndex(from, "people", 2_000);
         namespace.apply(login(namespace, "old"));
@@ -163,6 +166,7 @@ class C03MigrationTest {
                     .formatted(writer.acknowledged(), switched));
             figures.record("migration-live-documents", writer.acknowledged());
         }
+        series.assertWorks(serviceTarget(namespace).startsWith("old") ? from : to, "orders");
         resources.delete(Migration.class, "up", QUICKLY);
         assertThat(serviceTarget(namespace)).as("the Service stays").startsWith("new-http");
     }

@@ -210,6 +210,8 @@ final class FakeSearch implements AutoCloseable {
                                         "id1",
                                         Map.of("name", "n1", "roles", List.of("data"), "version", version.get()))));
             case "_component_template" -> path.length == 1 ? templates() : putTemplate(path[1], body);
+            case "_index_template" -> ok(Map.of("index_templates", List.of()));
+            case "_template" -> ok(Map.of());
             case "_tasks" -> ok(Map.of("nodes", Map.of()));
             case "_plugins", "_opendistro" ->
                 new Answer(400, Map.of("error", "no handler found for uri [/_plugins] and method [GET]"));

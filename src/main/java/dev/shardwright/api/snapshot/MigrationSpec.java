@@ -53,6 +53,18 @@ public record MigrationSpec(
                 + " set again. Default: number_of_replicas: 0 and refresh_interval: -1.")
         Map<String, Object> indexSettings,
 
+        @Size(max = 40)
+        @JsonPropertyDescription("Index settings that are left out of the copied indices and templates, with * for any"
+                + " characters, for example index.routing.allocation.require.box. A change applies to the next round."
+                + " Always left out: allocation filters with IDs of nodes, and for an Elasticsearch target"
+                + " index.opendistro.* and index.plugins.*.")
+        List<String> ignoreIndexSettings,
+
+        @JsonPropertyDescription("Exceptions to the pipelines, templates and policies that are copied. Default: those"
+                + " that the indices need are copied if the target lacks them, and the Migration waits while one differs"
+                + " there or cannot be copied. Can be changed at any time.")
+        MigrationDefinitions definitions,
+
         @Default("Counts")
         @JsonPropertyDescription(
                 "How the copy is checked: Counts (default), CountsAndSamples or None. A cutover needs one"
@@ -65,6 +77,7 @@ public record MigrationSpec(
 
     public MigrationSpec {
         indices = Copies.of(indices);
+        ignoreIndexSettings = Copies.of(ignoreIndexSettings);
         verification = verification == null ? Verification.Counts : verification;
     }
 

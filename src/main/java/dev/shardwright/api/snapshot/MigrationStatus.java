@@ -34,7 +34,8 @@ public record MigrationStatus(
         CatchUpStatus catchUp,
 
         @JsonPropertyDescription(
-                "When the first change was made to a cluster (RFC 3339). Afterwards only cutover can change.")
+                "When the first change was made to a cluster (RFC 3339). Afterwards only cutover, definitions"
+                        + " and ignoreIndexSettings can change.")
         String startedAt,
 
         @JsonPropertyDescription(
@@ -59,6 +60,14 @@ public record MigrationStatus(
         @JsonPropertyDescription("How many documents were compared and match.")
         Long documents,
 
+        @JsonPropertyDescription("The pipelines, templates and policies that the indices need on the target.")
+        Definitions definitions,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("The lifecycle policies that indices of the target get after the switch. Absent when"
+                + " they have them.")
+        List<PendingPolicy> pendingPolicies,
+
         @JsonPropertyDescription("What it waits for, in one line. Absent if it waits for nothing.")
         String waitingFor,
 
@@ -71,7 +80,38 @@ public record MigrationStatus(
 
     public MigrationStatus {
         blockedIndices = Copies.of(blockedIndices);
+        pendingPolicies = Copies.of(pendingPolicies);
         conditions = Copies.of(conditions);
+    }
+
+    /** The result of the last comparison of the definitions of both clusters. */
+    public record Definitions(
+            @JsonPropertyDescription("Whether the target had all of them at the last check.")
+            boolean ready,
+
+            @JsonPropertyDescription("What the Migration creates on the target, as kind/name. A roll-back keeps it.")
+            List<String> copied,
+
+            @JsonPropertyDescription("What differs on the target or cannot be copied, as kind/name.")
+            List<String> unresolved) {
+
+        public Definitions {
+            copied = Copies.of(copied);
+            unresolved = Copies.of(unresolved);
+        }
+    }
+
+    /** A lifecycle policy that does not work on the target yet. */
+    public record PendingPolicy(
+            @JsonPropertyDescription("The name of the policy.")
+            String name,
+
+            @JsonPropertyDescription("The indices, with their names on the target.")
+            List<String> indices) {
+
+        public PendingPolicy {
+            indices = Copies.of(indices);
+        }
     }
 
     /** The status of a Migration that has none yet. */
@@ -106,6 +146,8 @@ public record MigrationStatus(
         Reopening,
         /** The application is being switched to the target. */
         Switching,
+        /** The application uses the target, whose indices are getting their lifecycle policies. */
+        StartingPolicies,
         /** The application uses the target. */
         Switched,
         /** The application is being switched back, and the source accepts writes again. */

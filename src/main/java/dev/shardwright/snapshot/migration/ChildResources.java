@@ -22,8 +22,8 @@ import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The resources that a migration creates: a repository on each side, and a Snapshot and a Restore for the first copy
@@ -85,8 +85,13 @@ record ChildResources(Migration migration) {
                 .rename(spec().rename())
                 .includeAliases(true)
                 .indexSettings(spec().indexSettings())
-                .ignoreIndexSettings(round == FIRST ? List.of() : List.of(BLOCK))
-                .lifecyclePolicies(LifecyclePolicies.Keep) // the target replaces the source
+                .ignoreIndexSettings(Stream.concat(
+                                IgnoredSettings.of(spec()).patterns().stream(),
+                                round == FIRST ? Stream.empty() : Stream.of(BLOCK))
+                        .distinct()
+                        .toList())
+                // Until the switch, a policy must not roll over, shrink or delete what the next round overwrites.
+                .lifecyclePolicies(spec().cutover() == null ? LifecyclePolicies.Keep : LifecyclePolicies.Remove)
                 .conflict(round == FIRST ? Conflict.Fail : Conflict.Overwrite)
                 .verification(spec().verification())
                 .build());

@@ -5,6 +5,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -87,12 +88,32 @@ record CopyRound(Migration migration, MigrationReferences references) {
     Optional<Snapshot> earlierSnapshot() {
         return IntStream.iterate(number(migration) - 1, round -> round >= ChildResources.FIRST, round -> round - 1)
                 .boxed()
-                .filter(round -> references
-                        .find(children().restore(round))
-                        .filter(this::isOwn)
-                        .isPresent())
+                .filter(round -> findRestore(round).isPresent())
                 .findFirst()
                 .flatMap(this::findSnapshot);
+    }
+
+    /** The Snapshots of the rounds whose Restores have succeeded, oldest first. */
+    List<Snapshot> restoredSnapshots() {
+        return IntStream.rangeClosed(ChildResources.FIRST, number(migration))
+                .filter(round -> findRestore(round)
+                        .filter(restore -> Conditions.isTrue(restore, MigrationReport.SUCCEEDED))
+                        .isPresent())
+                .mapToObj(this::findSnapshot)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Whether a Restore has kept the lifecycle policies of its indices. */
+    boolean hasKeptPolicies() {
+        return IntStream.rangeClosed(ChildResources.FIRST, number(migration))
+                .mapToObj(this::findRestore)
+                .flatMap(Optional::stream)
+                .anyMatch(restore -> restore.getSpec().lifecyclePolicies() == LifecyclePolicies.Keep);
+    }
+
+    private Optional<Restore> findRestore(int round) {
+        return references.find(children().restore(round)).filter(this::isOwn);
     }
 
     private Optional<Snapshot> findSnapshot(int round) {

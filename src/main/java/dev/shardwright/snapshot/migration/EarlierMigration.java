@@ -67,7 +67,10 @@ record EarlierMigration(
                         + ", so the source may be outdated. The target does not show that, for example because"
                         + " its volumes are new: restore it from its own snapshots. Nothing was changed. These indices of the"
                         + " source stay blocked: " + ShortList.of(mark.get().blocked())
-                        + ". To use the source again, remove their setting index.blocks.write"));
+                        + ". To use the source again, remove their setting index.blocks.write"
+                        + TargetPolicies.message(mark.get().policies())
+                                .map(". "::concat)
+                                .orElse("")));
     }
 
     private boolean isFromBackup() {

@@ -51,16 +51,35 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
         if (!isFree(run.resource())) {
             migration.waitForClusters();
             if (references.isSourceDeleted(run.resource())) {
+                startPolicies();
                 references.releaseSecrets(run.resource());
                 return;
             }
             setBack();
         }
+        startPolicies();
         references.releaseSecrets(run.resource());
         leftBlocked(run.resource())
                 .forEach(message -> references.warn(run.resource(), SnapshotReason.SourceStaysBlocked, message));
         leftAliases(run.resource())
                 .ifPresent(message -> references.warn(run.resource(), SnapshotReason.LeftBehind, message));
+    }
+
+    /** The deletion does not wait for the target. An event lists the policies that were not started. */
+    private void startPolicies() {
+        Migration deleted = run.resource();
+        if (deleted.getStatus() == null
+                || deleted.getStatus().pendingPolicies().isEmpty()
+                || deleted.getStatus().phase() == Phase.RollingBack
+                || usage(deleted, references.service(deleted)) != Usage.Target) {
+            return;
+        }
+        try {
+            migration.policies().start();
+        } catch (WaitingException e) {
+            TargetPolicies.message(deleted.getStatus().pendingPolicies())
+                    .ifPresent(message -> references.warn(deleted, SnapshotReason.LeftBehind, message));
+        }
     }
 
     private void setBack() {
@@ -110,7 +129,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return Usage.Target;
         }
         return switch (migration.getStatus().phase()) {
-            case Switched -> Usage.Target;
+            case StartingPolicies, Switched -> Usage.Target;
             // The Service may have led to the target for a short time.
             case Switching -> traffic.isWanted() ? Usage.Unknown : Usage.Source;
             default -> Usage.Source;

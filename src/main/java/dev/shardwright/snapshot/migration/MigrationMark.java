@@ -5,6 +5,7 @@ import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.reconcile.Marks;
@@ -22,9 +23,16 @@ import java.util.Optional;
  * @param blockedAt since when writes to the source are blocked
  * @param blocked the indices of the source that the Migration has blocked
  * @param documents how many documents were compared
+ * @param policies the lifecycle policies that indices of the target must still get
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record MigrationMark(State state, String at, String blockedAt, List<String> blocked, Long documents) {
+record MigrationMark(
+        State state,
+        String at,
+        String blockedAt,
+        List<String> blocked,
+        Long documents,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PendingPolicy> policies) {
     enum State {
         /** The application uses the source, which accepts writes. */
         Open,
@@ -39,6 +47,7 @@ record MigrationMark(State state, String at, String blockedAt, List<String> bloc
     MigrationMark {
         Objects.requireNonNull(state);
         blocked = Copies.of(blocked);
+        policies = Copies.of(policies);
     }
 
     static MigrationMark of(State state, MigrationStatus status, Instant now) {
@@ -47,14 +56,15 @@ record MigrationMark(State state, String at, String blockedAt, List<String> bloc
                 Optional.ofNullable(status.switchedAt()).orElse(Timestamps.text(now)),
                 status.blockedAt(),
                 state == State.Open ? List.of() : status.blockedIndices(),
-                status.documents());
+                status.documents(),
+                state == State.Open ? List.of() : status.pendingPolicies());
     }
 
     /** With a mark that cannot be read, the application may use the target. */
     static Optional<MigrationMark> read(Migration migration, TargetCluster cluster) {
         return Optional.ofNullable(new Marks(cluster).all().get(name(migration)))
                 .map(text -> PackedJson.unpack(text, MigrationMark.class)
-                        .orElse(new MigrationMark(State.Switching, "an unknown time", null, List.of(), null)));
+                        .orElse(new MigrationMark(State.Switching, "an unknown time", null, List.of(), null, List.of())));
     }
 
     void write(Migration migration, TargetCluster cluster) {

@@ -4,6 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.CatchUpStatus;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.MigrationStatusBuilder;
 import dev.shardwright.api.snapshot.Restore;
@@ -164,8 +165,8 @@ final class MigrationReport {
     // ---- the switch and the roll-back
 
     /** All documents are on the target, and the application is being switched. */
-    MigrationStatus switching(Restore restore) {
-        return at(next().switchedAt(text()).documents(documents(restore)), Phase.Switching);
+    MigrationStatus switching(Restore restore, List<PendingPolicy> policies) {
+        return at(next().switchedAt(text()).documents(documents(restore)).pendingPolicies(policies), Phase.Switching);
     }
 
     /** The last check was successful. The status has its time, so that it is always written. */
@@ -179,7 +180,7 @@ final class MigrationReport {
     }
 
     MigrationStatus switched() {
-        MigrationStatusBuilder ended = next().phase(Phase.Switched).finishedAt(text());
+        MigrationStatusBuilder ended = next().phase(Phase.Switched).finishedAt(text()).pendingPolicies(List.of());
         return succeeded(
                 ended,
                 "True",
@@ -201,7 +202,7 @@ final class MigrationReport {
 
     /** All changes were set back. */
     MigrationStatus rolledBack() {
-        return stillFailed(next().phase(Phase.Ended).finishedAt(text()).switchedAt(null));
+        return stillFailed(next().phase(Phase.Ended).finishedAt(text()).switchedAt(null).pendingPolicies(List.of()));
     }
 
     // ---- a Migration that was created again
@@ -212,12 +213,15 @@ final class MigrationReport {
         SnapshotReason reason = isSwitched ? SnapshotReason.Switched : SnapshotReason.AlreadyRestored;
         String message =
                 "a Migration of this name has succeeded at " + mark.at() + ". Nothing was copied or blocked now";
+        MigrationStatusBuilder done = recalled(mark)
+                .switchedAt(isSwitched ? mark.at() : null)
+                .pendingPolicies(mark.policies())
+                .conditions(List.of(condition(COPIED, "True", reason, message)));
+        if (!mark.policies().isEmpty()) {
+            return at(done, Phase.StartingPolicies);
+        }
         return succeeded(
-                recalled(mark)
-                        .phase(isSwitched ? Phase.Switched : Phase.Ended)
-                        .switchedAt(isSwitched ? mark.at() : null)
-                        .finishedAt(mark.at())
-                        .conditions(List.of(condition(COPIED, "True", reason, message))),
+                done.phase(isSwitched ? Phase.Switched : Phase.Ended).finishedAt(mark.at()),
                 "True",
                 reason,
                 message);
@@ -274,6 +278,7 @@ final class MigrationReport {
             case DeltaSnapshotting -> SnapshotReason.DeltaSnapshotting;
             case DeltaRestoring -> SnapshotReason.DeltaRestoring;
             case Switching -> SnapshotReason.Switching;
+            case StartingPolicies -> SnapshotReason.StartingPolicies;
             case Reopening, Switched, RollingBack, Ended ->
                 throw new IllegalArgumentException(phase + " has no reason of its own");
         };
@@ -338,7 +343,7 @@ final class MigrationReport {
         }
         String blocked = "writes to " + next.blockedIndices().size() + " indices of the source are blocked since "
                 + next.blockedAt() + ": " + ShortList.of(next.blockedIndices());
-        if (next.phase() == Phase.Switched) {
+        if (next.phase() == Phase.Switched || next.phase() == Phase.StartingPolicies) {
             return Optional.of(condition(
                     SOURCE_WRITABLE,
                     "False",

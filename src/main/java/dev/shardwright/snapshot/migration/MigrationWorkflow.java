@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -49,6 +50,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(10);
+    /** Each check of the target reads all templates of both clusters. */
+    private static final Duration PAUSE_FOR_TARGET = Duration.ofSeconds(30);
     /** The application must be switched within this time after the check that nothing was written to the source. */
     private static final Duration CHECK_LASTS = Duration.ofMinutes(1);
     /** With these reasons, the Migration waits until the user changes the spec. */
@@ -129,6 +132,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             case DeltaRestoring -> restoreLastSnapshot();
             case Reopening -> interruptCutover();
             case Switching -> switchApplication();
+            case StartingPolicies -> startPolicies();
             case RollingBack -> rollBack();
             case Switched, Ended -> throw new IllegalStateException("the Migration has finished");
         }
@@ -154,12 +158,16 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         Optional.ofNullable(spec().rename())
                 .flatMap(IndexRenaming::problem)
                 .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::problem))
+                .or(() -> TargetPreparation.problem(spec()))
                 .ifPresent(MigrationWorkflow::refuseSpec);
         traffic().problem().ifPresent(MigrationWorkflow::refuseSpec);
         if (continuesAs(earlier().status())) {
             return;
         }
         findService();
+        if (spec().source().external() != null) {
+            requireHotIndices(source()); // now spec.indices can still be changed
+        }
         run.annotate(Origin.annotation(migration()));
         next(report().started());
     }
@@ -178,9 +186,12 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private void registerRepository() {
         round().requireRepositories();
         createService();
+        SourceIndices source = source();
         if (spec().cutover() != null) {
-            source().requireNoStreams();
+            source.requireNoStreams();
         }
+        requireHotIndices(source);
+        target().require(source);
         next(report().at(Phase.Snapshotting));
     }
 
@@ -192,6 +203,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private void restoreFirstSnapshot() {
         Restore restore = round().restore();
         if (spec().cutover() == null) {
+            target().require(source());
             markLater();
         }
         next(report().copied(restore));
@@ -204,6 +216,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         if (CatchUp.isStuck(migration())) {
             throw new WaitingException(SnapshotReason.BlockTooLong, report().blockTooLong());
         }
+        if (move(migration()) == Move.Wait && !target().isReady()) {
+            target().require(source()); // so that the user can test the target
+        }
         requireReadyForCutover();
         round().requireNoRestore(); // of an interrupted cutover
         SourceIndices source = source();
@@ -211,7 +226,19 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         source.closedMessage().ifPresent(why -> {
             throw new WaitingException(SnapshotReason.IndexClosed, why);
         });
+        requireHotIndices(source);
+        if (hasSwitchedBefore()) {
+            return;
+        }
+        target().require(source);
         next(report().catchUpSnapshotting(CatchUp.restarted(catchUp())));
+    }
+
+    private void requireHotIndices(SourceIndices source) {
+        source.warmMessage(spec().cutover() != null).ifPresent(why -> {
+            throw new WaitingException(
+                    SnapshotReason.WarmIndices, status().startedAt() == null ? why : why + " of a new Migration");
+        });
     }
 
     /** If the snapshot is not complete, another one is taken. This is safe, because the source has all data. */
@@ -220,6 +247,10 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         try {
             snapshot = round().snapshot();
         } catch (FailedException e) {
+            if (source().warmMessage(true).isPresent()) {
+                next(report().at(Phase.Waiting));
+                return;
+            }
             if (CopyRound.number(migration()) - CatchUp.lastRound(migration()) >= MOST_FAILURES) {
                 throw e;
             }
@@ -276,9 +307,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private void blockWrites() {
         SourceIndices source = source();
         source.requireNoStreams();
-        Optional<String> closed = source.closedMessage();
-        if (closed.isPresent()) {
-            next(report().reopening(SnapshotReason.IndexClosed, closed.get()));
+        if (reopens(SnapshotReason.IndexClosed, source.closedMessage())
+                || reopens(SnapshotReason.WarmIndices, source.warmMessage(true))) {
             return;
         }
         if (!source.writable().isEmpty()) {
@@ -286,7 +316,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
                 next(report().catchUpSnapshotting(CatchUp.restarted(catchUp())));
                 return;
             }
-            if (hasSwitchedBefore()) {
+            if (hasSwitchedBefore()
+                    || (status().blockedAt() == null
+                            && reopens(SnapshotReason.TargetNotPrepared, target().prepare(source)))) {
                 return;
             }
             references.keepSecrets(migration());
@@ -313,6 +345,12 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         next(report().deltaSnapshotting(round));
     }
 
+    /** Interrupts the cutover if there is an obstacle. */
+    private boolean reopens(Reason reason, Optional<String> obstacle) {
+        obstacle.ifPresent(why -> next(report().reopening(reason, why)));
+        return obstacle.isPresent();
+    }
+
     /** The last snapshot must have exactly the documents of the source. */
     private void takeLastSnapshot() {
         Counts counts = copies().counts(round().snapshot());
@@ -334,7 +372,14 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             throw new FailedException(
                     compared::getReason, "the last changes were not compared: " + compared.getMessage());
         }
-        next(copies().changedIndex().map(report()::copyingAgain).orElseGet(() -> report().switching(restore)));
+        SourceIndices source = source();
+        if (reopens(SnapshotReason.TargetNotPrepared, target().prepare(source))) {
+            return;
+        }
+        List<PendingPolicy> policies = policies().pending(source);
+        next(copies().changedIndex()
+                .map(report()::copyingAgain)
+                .orElseGet(() -> report().switching(restore, policies)));
     }
 
     /** The source accepts writes again, and the Migration waits. */
@@ -356,6 +401,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         }
         if (!traffic.pointsTo(spec().target(), service)) {
             requireTimeLeft(); // the operator may have been down since the last check
+            if (!target().isReady()) {
+                prepareLate();
+            }
             mark(MigrationMark.State.Switching, clusters.source());
             copies().changedIndex().ifPresent(index -> {
                 throw new FailedException(
@@ -367,6 +415,23 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             clusters.createAliases(spec().cutover().aliases(), () -> requireRecent(checked));
             traffic.pointingTo(spec().target(), service).ifPresent(references::apply);
         }
+        run.write(status().pendingPolicies().isEmpty() ? report().switched() : report().at(Phase.StartingPolicies));
+    }
+
+    /** An earlier version of the operator has reached the switch without a check of the target. */
+    private void prepareLate() {
+        SourceIndices source = source();
+        run.write(status().toBuilder().pendingPolicies(policies().pending(source)).build());
+        target().prepare(source).ifPresent(why -> {
+            throw new FailedException(SnapshotReason.TargetNotPrepared, why);
+        });
+    }
+
+    /** The mark comes first, so that a Migration that loses its status now still starts the policies. */
+    private void startPolicies() {
+        markLater();
+        mark(MigrationMark.State.Succeeded, clusters.target());
+        policies().start();
         run.write(report().switched());
     }
 
@@ -515,7 +580,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** The next attempt is not later than the end of the time for which writes can be blocked. */
     private Duration pause(WaitingException why) {
-        Duration pause = NEEDS_USER.contains(why.reason()) ? Duration.ofHours(1) : PAUSE;
+        Duration pause = NEEDS_USER.contains(why.reason())
+                ? Duration.ofHours(1)
+                : SnapshotReason.TargetNotPrepared.equals(why.reason()) ? PAUSE_FOR_TARGET : PAUSE;
         return timeToInterruption().filter(left -> left.compareTo(pause) < 0).orElse(pause);
     }
 
@@ -529,6 +596,14 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     private CopyCheck copies() {
         return new CopyCheck(migration(), references, clusters);
+    }
+
+    private TargetPreparation target() {
+        return new TargetPreparation(run, references, clusters);
+    }
+
+    TargetPolicies policies() {
+        return new TargetPolicies(migration(), references, clusters);
     }
 
     private SourceIndices source() {

@@ -5,6 +5,7 @@ import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.selection.Selection;
+import dev.shardwright.snapshot.selection.WarmIndices;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import java.util.List;
@@ -20,8 +21,14 @@ import java.util.stream.Stream;
  * @param writable the indices that accept writes
  * @param closed the closed indices, whose documents cannot be counted
  * @param streams the data streams
+ * @param details all indices with their settings
  */
-record SourceIndices(List<String> indices, List<String> writable, List<String> closed, List<String> streams) {
+record SourceIndices(
+        List<String> indices,
+        List<String> writable,
+        List<String> closed,
+        List<String> streams,
+        List<IndexDetails> details) {
     static final String BLOCK = "index.blocks.write";
     private static final List<String> BLOCKS = List.of(BLOCK, "index.blocks.read_only");
 
@@ -36,7 +43,8 @@ record SourceIndices(List<String> indices, List<String> writable, List<String> c
                 names(selection, index -> true),
                 names(selection, SourceIndices::takesWrites),
                 names(selection, index -> !index.open()),
-                selection.streams());
+                selection.streams(),
+                selection.indices());
     }
 
     /**
@@ -51,6 +59,15 @@ record SourceIndices(List<String> indices, List<String> writable, List<String> c
                             + ". Exclude them in spec.indices, and copy them with a Migration without cutover after"
                             + " writes to them have stopped");
         }
+    }
+
+    /**
+     * The message about indices in UltraWarm storage; empty if they can be copied. One of them alone can be, but its
+     * settings cannot be changed to block writes.
+     */
+    Optional<String> warmMessage(boolean hasCutover) {
+        WarmIndices warm = WarmIndices.in(details);
+        return hasCutover ? warm.message() : warm.snapshotProblem();
     }
 
     /** The message about closed indices; empty if there are none. */

@@ -11,7 +11,6 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.workflow.StoppedException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** A Migration of two indices without random faults. A test can stop it in a phase and interfere. */
 final class ControlledMigration extends MigrationWorld {
@@ -26,7 +25,7 @@ final class ControlledMigration extends MigrationWorld {
     }
 
     void addIndex(String name) {
-        FakeIndex index = source.add(new FakeIndex(name, name + "-uuid", 1, Map.of()));
+        FakeIndex index = source.add(new FakeIndex(name, name + "-uuid", 1, Application.SETTINGS));
         for (int i = 0; i < 3; i++) {
             index.write("d" + i, "" + i);
         }
@@ -48,7 +47,21 @@ final class ControlledMigration extends MigrationWorld {
         boolean isFinished = resource.isMarkedForDeletion() ? delete() : migrate();
         assertThat(isFinished || reached || !instant().isBefore(end)).isTrue();
         assertThat(source.violations).isEmpty();
+        if (phase() == Phase.Switched && !resource.isMarkedForDeletion()) {
+            Application.in(this).assertWorks(children.nameOnTarget("logs"));
+        }
         return this;
+    }
+
+    /** Removes what a version of the operator that copies no definitions has not done. */
+    void asEarlierVersion() {
+        resource.setStatus(
+                status().toBuilder().definitions(null).pendingPolicies(null).build());
+        targetDefinitions.stored.clear();
+        if (children.keepsPolicies) {
+            target.indices.values().forEach(index -> index.settings.put(Application.POLICY, "month"));
+        }
+        children.keepsPolicies = false;
     }
 
     ControlledMigration move(Move move) {

@@ -73,7 +73,7 @@ class MigrationDeletionTest {
     @EnumSource(Phase.class)
     void withoutAServiceTheLastPhaseDeterminesTheCluster(Phase phase) {
         assertThat(MigrationDeletion.usage(at(phase, "cutover: {move: Proceed}"), Optional.empty()))
-                .isEqualTo(phase == Phase.Switched ? Usage.Target : Usage.Source);
+                .isEqualTo(phase == Phase.StartingPolicies || phase == Phase.Switched ? Usage.Target : Usage.Source);
     }
 
     @ParameterizedTest

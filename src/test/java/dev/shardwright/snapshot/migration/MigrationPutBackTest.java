@@ -130,6 +130,9 @@ class MigrationPutBackTest {
             world.operator.disturb(0.05);
             results.add(again(world, how));
 
+            if (world.result().equals("True Switched")) {
+                Application.in(world).assertWorks("logs");
+            }
             String story = "request " + request + "\n" + String.join("\n", world.trace);
             assertThat(world.source.violations).as(story).isEmpty();
             if (usedTarget) {

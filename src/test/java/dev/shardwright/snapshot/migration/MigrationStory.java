@@ -41,7 +41,7 @@ final class MigrationStory extends MigrationWorld {
     /** How long the operator may rely on an answer, plus a few seconds to act on it. */
     private static final Duration ANSWER_VALIDITY = Duration.ofMinutes(5).plusSeconds(5);
 
-    private static final Set<Phase> SWITCH_PHASES = EnumSet.of(Phase.Switching, Phase.Switched, Phase.RollingBack);
+    private static final Set<Phase> SWITCH_PHASES = EnumSet.of(Phase.Switching, Phase.StartingPolicies, Phase.Switched, Phase.RollingBack);
 
     private final List<String> violations = new ArrayList<>();
     private boolean gone;
@@ -63,6 +63,7 @@ final class MigrationStory extends MigrationWorld {
     private Optional<MigrationStatus> settled = Optional.empty();
     private int changesAtEnd;
     private boolean isPutBack;
+    private boolean wasSwitched;
 
     MigrationStory(long seed) {
         super(seed);
@@ -210,7 +211,7 @@ final class MigrationStory extends MigrationWorld {
     }
 
     private void newIndex(String name) {
-        source.add(new FakeIndex(name, source.newId(), 1, Map.of()));
+        source.add(new FakeIndex(name, source.newId(), 1, Application.SETTINGS));
     }
 
     // ---- the operator
@@ -287,13 +288,14 @@ final class MigrationStory extends MigrationWorld {
             violations.add("the status of a finished Migration was written again");
         }
         adoptRecentBlocks(blocked, status);
-        if (status.phase() == Phase.Switched
-                && before.filter(s -> s.phase() != Phase.Switched).isPresent()) {
+        if (usesTarget(status) && before.filter(s -> !usesTarget(s)).isPresent()) {
             if (resource.getSpec().cutover().service() == null) { // otherwise, apply(Service) has checked it
                 checkBeforeSwitch("Switched");
             }
             checkSwitched();
+            wasSwitched = true;
         }
+        checkApplication(status);
         if (status.phase() == Phase.Ended && !condition("Succeeded").getStatus().equals("True")) {
             checkSourceRestored();
         }
@@ -308,6 +310,25 @@ final class MigrationStory extends MigrationWorld {
         if (MigrationWorkflow.isOver(resource) && !isDeleted()) {
             settled = Optional.of(status);
             changesAtEnd = source.changes.size() + target.changes.size();
+        }
+    }
+
+    private static boolean usesTarget(MigrationStatus status) {
+        return status.phase() == Phase.StartingPolicies || status.phase() == Phase.Switched;
+    }
+
+    /** No policy works on the target before the switch. Afterwards the application can write to each copy. */
+    private void checkApplication(MigrationStatus status) {
+        Application application = new Application(target, targetDefinitions);
+        if (move() != null && !wasSwitched && !application.managed().isEmpty()) {
+            violations.add("policies work on the target before the switch: " + application.managed());
+        }
+        if (status.phase() == Phase.Switched) {
+            source.snapshots
+                    .get(new ChildResources(resource).copy(status.round()))
+                    .indices
+                    .keySet()
+                    .forEach(application::assertWorks);
         }
     }
 
@@ -593,7 +614,7 @@ final class MigrationStory extends MigrationWorld {
         if (!isReported) {
             violations.add("index " + index.name + " is blocked, and this is not reported");
         }
-        boolean switched = phase() == Phase.Switched && !pointsToSource();
+        boolean switched = usesTarget(status()) && !pointsToSource();
         if (!isForced() && !switched && !pointsToTarget()) {
             violations.add("index " + index.name + " is blocked, and the application uses the source");
         }

@@ -76,6 +76,7 @@ class MigrationWorkflowTest {
                         Phase.DeltaSnapshotting,
                         Phase.DeltaRestoring,
                         Phase.Switching,
+                        Phase.StartingPolicies,
                         Phase.Switched);
         assertThat(migration.result()).isEqualTo("True Switched");
         assertThat(migration.blocked()).containsExactly("logs", "orders");
@@ -144,7 +145,11 @@ class MigrationWorkflowTest {
     void rollBackInterruptsTheBlockOfManyIndices() {
         IntStream.range(0, 300).forEach(i -> migration.addIndex("many-" + i));
         migration.clientFor(Phase.Blocking);
-        migration.clock.after(Duration.ofSeconds(2), () -> migration.move(Move.RollBack));
+        migration.operator.before("blockWrites", () -> {
+            if (migration.blocked().size() == 10) {
+                migration.move(Move.RollBack);
+            }
+        });
         assertEndsAtTheSource("RolledBack");
         assertThat(changes()).filteredOn(change -> change.startsWith("blocks")).hasSize(100);
     }

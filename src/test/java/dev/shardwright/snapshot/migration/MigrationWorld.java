@@ -41,6 +41,8 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
             trace(what);
         }
     };
+    final FakeDefinitions sourceDefinitions = new FakeDefinitions();
+    final FakeDefinitions targetDefinitions = new FakeDefinitions();
     /** Names of target indices that no Migration has created. */
     final Set<String> foreign = new TreeSet<>();
 
@@ -60,6 +62,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
         super(new SimulatedOperator(new VirtualClock(), seed), Migrations.migration(spec));
         operator.maxLatencyMillis = 300;
         source.snapshotDuration = Duration.ofSeconds(4);
+        Application.install(sourceDefinitions);
         source.isRecorded = name -> status().blockedIndices().contains(name);
     }
 
@@ -81,8 +84,8 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
     }
 
     private TargetClusters clusters() {
-        DataApi old = operator.clientFor(source);
-        DataApi next = operator.clientFor(target);
+        DataApi old = sourceDefinitions.clientFor(source, operator);
+        DataApi next = targetDefinitions.clientFor(target, operator);
         return new TargetClusters(endpoint -> endpoint.name().contains("old") ? old : next);
     }
 

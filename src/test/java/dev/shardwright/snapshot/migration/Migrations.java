@@ -55,6 +55,8 @@ final class Migrations {
                 spec.indices(),
                 spec.rename(),
                 spec.indexSettings(),
+                spec.ignoreIndexSettings(),
+                spec.definitions(),
                 spec.verification(),
                 spec.cutover()));
         return copy;
@@ -65,6 +67,14 @@ final class Migrations {
         copy.setMetadata(new ObjectMetaBuilder(migration.getMetadata()).build());
         copy.setSpec(migration.getSpec());
         copy.setStatus(status);
+        return copy;
+    }
+
+    /** A copy with these lines of YAML below {@code spec}. */
+    static Migration withSpec(Migration migration, String... fields) {
+        Migration copy = Serialization.clone(migration);
+        copy.setSpec(migration(fields).getSpec());
+        copy.getMetadata().setGeneration(migration.getMetadata().getGeneration() + 1);
         return copy;
     }
 
@@ -90,6 +100,8 @@ final class Migrations {
                 spec.indices(),
                 spec.rename(),
                 spec.indexSettings(),
+                spec.ignoreIndexSettings(),
+                spec.definitions(),
                 spec.verification(),
                 cutover));
         copy.getMetadata().setGeneration(migration.getMetadata().getGeneration() + 1);

@@ -1,18 +1,23 @@
 package dev.shardwright.snapshot.migration;
 
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
+import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.NewSnapshot;
+import dev.shardwright.elasticsearch.Wildcards;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
+import dev.shardwright.snapshot.verification.IndexOrigin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashMap;
@@ -31,6 +36,8 @@ final class SimulatedChildren {
     private final MigrationWorld world;
     /** Whether some of them fail. */
     boolean failing;
+    /** Whether new Restores keep lifecycle policies, as those of earlier versions of the operator do. */
+    boolean keepsPolicies;
     /** Fixed results, by kind and name of the resource. */
     final Map<String, String> results = new HashMap<>();
     /** How long a restore takes, in milliseconds. */
@@ -57,6 +64,11 @@ final class SimulatedChildren {
                 }
             }
             case Restore restore -> {
+                if (keepsPolicies) {
+                    restore.setSpec(RestoreSpecBuilder.builder(restore.getSpec())
+                            .lifecyclePolicies(LifecyclePolicies.Keep)
+                            .build());
+                }
                 if (restores.putIfAbsent(name, restore) == null) {
                     world.clock.after(fastest + random().nextInt(maxLatencyMillis), () -> copy(restore));
                 }
@@ -121,15 +133,38 @@ final class SimulatedChildren {
                     index,
                     now == null || !now.open
                             ? IndexCount.uncounted("it is gone, or closed")
-                            : count.after(documentCount(now)));
+                            : withOrigin(count.after(documentCount(now)), now));
         });
         boolean partial =
                 world.source.snapshots.get(name).indices.values().stream().anyMatch(i -> i.lacking)
+                        || mixesWarmIndices()
                         || fails()
                         || results.containsKey("Snapshot " + name);
         counts.put(name, new Counts(name, List.copyOf(before.keySet()), after));
         snapshots.put(name, ended(snapshot, !partial, partial ? "Partial" : "Completed"));
         world.wake();
+    }
+
+    /** Amazon refuses a snapshot that has a warm index and another one. */
+    private boolean mixesWarmIndices() {
+        return world.source.indices.size() > 1
+                && world.source.indices.values().stream()
+                        .anyMatch(index -> index.settings
+                                .getOrDefault("index.migration.state", "")
+                                .contains("WARM"));
+    }
+
+    private static IndexCount withOrigin(IndexCount count, FakeIndex index) {
+        return new IndexCount(
+                count.uuid(),
+                count.shards(),
+                count.before(),
+                count.operations(),
+                count.lowest(),
+                count.highest(),
+                count.uncounted(),
+                count.samples(),
+                new IndexOrigin(8_190_021, index.settings.get(Application.POLICY), Map.of(), Map.of(), false));
     }
 
     private static DocumentCount documentCount(FakeIndex index) {
@@ -154,10 +189,26 @@ final class SimulatedChildren {
                     .filter(world.foreign::contains)
                     .forEach(index ->
                             world.source.violations.add("index " + index + " of another client was overwritten"));
-            taken.indices.values().forEach(i -> world.target.add(i.copy(i.name, i.uuid)));
+            taken.indices.values().forEach(i -> world.target.add(restored(i, restore.getSpec())));
             restores.put(name, compared(restore, Optional.ofNullable(counts.get(name))));
         }
         world.wake();
+    }
+
+    String nameOnTarget(String index) {
+        return Optional.ofNullable(world.resource.getSpec().rename())
+                .map(rename -> index.replaceAll(rename.pattern(), rename.replacement()))
+                .orElse(index);
+    }
+
+    private FakeIndex restored(FakeIndex stored, RestoreSpec spec) {
+        FakeIndex index = stored.copy(nameOnTarget(stored.name), stored.uuid);
+        spec.ignoreIndexSettings()
+                .forEach(pattern -> index.settings.keySet().removeIf(key -> Wildcards.match(pattern, key)));
+        if (spec.lifecyclePolicies() == LifecyclePolicies.Remove) {
+            index.settings.remove(Application.POLICY);
+        }
+        return index;
     }
 
     private Restore compared(Restore restore, Optional<Counts> expected) {

@@ -1,0 +1,140 @@
+package dev.shardwright.snapshot.migration;
+
+import static dev.shardwright.snapshot.migration.DefinitionContent.POLICY;
+
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.Definition;
+import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
+import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.IndexList;
+import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.snapshot.clusters.ErrorText;
+import dev.shardwright.snapshot.restore.IndexRenaming;
+import dev.shardwright.snapshot.verification.IndexOrigin;
+import dev.shardwright.workflow.WaitingException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The lifecycle policies of the copies. They have none until the switch. A restored index keeps its step in the policy, so
+ * it continues there when it gets the name of the policy again.
+ */
+record TargetPolicies(Migration migration, MigrationReferences references, MigrationClusters clusters) {
+    /** The message about policies that may not have been started; empty if there are none. */
+    static Optional<String> message(List<PendingPolicy> pending) {
+        return pending.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Indices of the target may have no lifecycle policy yet. Set their " + POLICY + " to: "
+                        + ShortList.of(
+                                pending.stream()
+                                        .map(policy -> policy.name() + " (" + ShortList.of(policy.indices(), 3) + ")")
+                                        .toList(),
+                                5));
+    }
+
+    /** The policies for after the switch, also for the copies of indices that the source has deleted since. */
+    List<PendingPolicy> pending(SourceIndices source) {
+        if (isUnwanted()) {
+            return List.of();
+        }
+        Map<String, String> byIndex = copied();
+        source.details()
+                .forEach(index -> byIndex.put(index.name(), index.settings().getOrDefault(POLICY, "")));
+        IndexRenaming renamed = renamed();
+        Map<String, List<String>> byPolicy = new TreeMap<>();
+        byIndex.forEach((index, policy) -> {
+            if (!policy.isBlank()) {
+                byPolicy.computeIfAbsent(policy, first -> new ArrayList<>()).add(renamed.of(index));
+            }
+        });
+        return byPolicy.entrySet().stream()
+                .map(policy -> new PendingPolicy(policy.getKey(), policy.getValue()))
+                .toList();
+    }
+
+    /** The indices that the rounds have restored, by their names on the source, each with its policy or an empty text. */
+    private Map<String, String> copied() {
+        Map<String, String> byIndex = new TreeMap<>();
+        new CopyRound(migration, references)
+                .restoredSnapshots().stream()
+                        .flatMap(snapshot -> references.counts(snapshot).stream())
+                        .forEach(counts -> counts.indices()
+                                .forEach((index, count) -> byIndex.put(
+                                        index,
+                                        Optional.ofNullable(count.origin())
+                                                .map(IndexOrigin::policy)
+                                                .orElse(""))));
+        return byIndex;
+    }
+
+    /** Gives each index its pending policy, unless it has one. A target without ILM does not know the setting. */
+    void start() {
+        if (isUnwanted()
+                || new ClusterDefinitions(clusters.target())
+                        .all(Definition.Kind.LifecyclePolicy)
+                        .isEmpty()) {
+            return;
+        }
+        Map<String, Optional<String>> wanted = new TreeMap<>();
+        migration.getStatus().pendingPolicies().forEach(policy -> policy.indices()
+                .forEach(index -> wanted.put(index, Optional.of(policy.name()))));
+        set(wanted, "Or set spec.ignoreIndexSettings: [" + POLICY + "] to finish without the policies");
+    }
+
+    /**
+     * Earlier versions of the operator have restored the copies of a cutover with their policies. These are removed before
+     * a policy is created, unless the status is older than a switch.
+     */
+    void stopEarlier() {
+        if (migration.getSpec().cutover() == null
+                || !new CopyRound(migration, references).hasKeptPolicies()
+                || MigrationMark.read(migration, clusters.target())
+                        .filter(mark -> mark.state() == MigrationMark.State.Succeeded)
+                        .isPresent()) {
+            return;
+        }
+        IndexRenaming renamed = renamed();
+        Map<String, Optional<String>> wanted = new TreeMap<>();
+        copied().keySet().forEach(index -> wanted.put(renamed.of(index), Optional.empty()));
+        set(wanted, "The copies must have no policy until the switch");
+    }
+
+    /** Adds or removes policies, and never replaces one. If the target refuses it for one index, the others still change. */
+    private void set(Map<String, Optional<String>> wanted, String advice) {
+        IndexList all = clusters.target().require(DataApi::listIndices);
+        Map<String, String> failed = new TreeMap<>();
+        all.unreadable().stream()
+                .filter(index -> wanted.containsKey(index.name()))
+                .forEach(index -> failed.put(index.name(), index.message()));
+        for (IndexDetails index : all.readable()) {
+            Optional<String> policy = wanted.getOrDefault(index.name(), Optional.empty());
+            if (wanted.containsKey(index.name())
+                    && policy.isPresent() == index.settings().getOrDefault(POLICY, "").isBlank()
+                    && clusters.target().ask(api -> api.putSettings(index.name(), Map.of(POLICY, policy)))
+                            instanceof Outcome.Refused<Done>(var why)) {
+                failed.put(index.name(), ErrorText.of(why));
+            }
+        }
+        if (!failed.isEmpty()) {
+            throw new WaitingException(
+                    SnapshotReason.Refused,
+                    POLICY + " cannot be changed on the target for " + ShortList.of(failed.keySet()) + " ("
+                            + failed.values().iterator().next() + "): correct the cause. " + advice);
+        }
+    }
+
+    private boolean isUnwanted() {
+        return IgnoredSettings.of(migration.getSpec()).contains(POLICY);
+    }
+
+    private IndexRenaming renamed() {
+        return new IndexRenaming(Optional.ofNullable(migration.getSpec().rename()), List.of());
+    }
+}
