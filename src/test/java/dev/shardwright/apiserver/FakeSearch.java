@@ -67,6 +67,8 @@ final class FakeSearch implements AutoCloseable {
     final AtomicReference<String> lastRestore = new AtomicReference<>();
     /** While true, no snapshot can be deleted. */
     final AtomicBoolean deletionFails = new AtomicBoolean();
+    /** While true, requests about snapshots get status 401, so that a Restore waits and its Migration does not. */
+    final AtomicBoolean holdsRestores = new AtomicBoolean();
     /** The version of its node. */
     final AtomicReference<String> version = new AtomicReference<>("8.19.21");
     /** While true, every request gets status 401, except those for marks: so a test can hold a Migration at its Restore. */
@@ -196,6 +198,9 @@ final class FakeSearch implements AutoCloseable {
 
     private synchronized Answer answer(String method, String[] path, String text) throws IOException {
         JsonNode body = JSON.readTree(text.isEmpty() ? "{}" : text);
+        if (holdsRestores.get() && path[0].equals("_snapshot")) {
+            return new Answer(401, Map.of());
+        }
         FakeIndex.Shard next = restoresFinish.get() ? FakeIndex.Shard.STARTED : FakeIndex.Shard.COPYING;
         cluster.indices.values().forEach(i -> i.shards.replaceAll(s -> s == FakeIndex.Shard.STARTED ? s : next));
         return switch (path[0]) {

@@ -264,7 +264,7 @@ class MigrationApiServerTest extends OperatorTest {
         assertThat(source.changes()).isEmpty();
         client.services().inNamespace(namespace).withName("search").delete();
         patiently().until(() -> source.snapshots().size() == 1);
-        target.locked.set(true); // The Restore would end at once: the target does not have the snapshot.
+        target.holdsRestores.set(true); // The Restore would end at once: the target does not have the snapshot.
         source.finishes(true);
         becomes("Unknown", "RestoreRuns");
         assertThat(serviceExternalName()).isEqualTo("localhost");
@@ -296,7 +296,7 @@ class MigrationApiServerTest extends OperatorTest {
 
     private void firstCopy() {
         patiently().until(() -> source.snapshots().size() == 1);
-        target.locked.set(true);
+        target.holdsRestores.set(true);
         source.finishes(true);
         restored("move-copy");
     }

@@ -203,7 +203,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private void restoreFirstSnapshot() {
         Restore restore = round().restore();
         if (spec().cutover() == null) {
-            target().require(source());
+            if (target().hasWorkAfterCopy()) {
+                target().require(source());
+            }
             markLater();
         }
         next(report().copied(restore));

@@ -56,6 +56,12 @@ record TargetPreparation(
         return recorded().ready();
     }
 
+    /** Whether a Migration without a cutover needs its source again after the copy. It may not exist any more. */
+    boolean hasWorkAfterCopy() {
+        return !isReady()
+                && !TargetNeeds.exceptions(run.resource().getSpec()).skip().contains("*");
+    }
+
     /** The workflow waits until the target has what the indices need. */
     void require(SourceIndices source) {
         prepare(source).ifPresent(why -> {
@@ -83,10 +89,10 @@ record TargetPreparation(
             // These indices are restored with their policies, which must not work before the documents are counted.
             missing.keySet().removeIf(definition -> definition.kind() == Definition.Kind.LifecyclePolicy);
         }
-        return create(missing);
+        return create(missing, missing.size() == plan.missing().size());
     }
 
-    private Optional<String> create(Map<Definition, JsonNode> missing) {
+    private Optional<String> create(Map<Definition, JsonNode> missing, boolean isAll) {
         Set<String> copied = new TreeSet<>(recorded().copied());
         List<String> names = missing.keySet().stream().map(Definition::toString).toList();
         // While the target refuses the same definition again and again, the status stays as it is.
@@ -108,7 +114,7 @@ record TargetPreparation(
             }
             copied.add(next.getKey().toString());
         }
-        write(true, copied, List.of());
+        write(isAll, copied, List.of());
         return Optional.empty();
     }
 

@@ -50,6 +50,19 @@ class MigrationPoliciesTest {
     }
 
     @Test
+    void withoutACutoverTheSourceIsNeededAfterTheCopyOnlyForAMissingPolicy() {
+        ControlledMigration complete = new ControlledMigration();
+        Application.install(complete.targetDefinitions);
+        complete.clientFor(Phase.Restoring).source.isUnreachable = true;
+        assertThat(complete.run(LONG).result()).isEqualTo("True Verified");
+
+        ControlledMigration lacking = new ControlledMigration().clientFor(Phase.Restoring);
+        assertThat(lacking.setUnreachable(true).run(LONG).result()).isEqualTo("Unknown Unreachable");
+        lacking.change(Migrations.withSpec(lacking.resource, "definitions: {skip: ['*']}"));
+        assertThat(lacking.run(LONG).result()).isEqualTo("True Verified");
+    }
+
+    @Test
     void aCopyThatTheSourceHasDeletedSinceGetsItsPolicyAndOtherIndicesDoNot() {
         migration.clientFor(Phase.Waiting).source.indices.remove("orders");
         migration.target.add(new FakeIndex("logs-of-others", "u", 1, Map.of()));
