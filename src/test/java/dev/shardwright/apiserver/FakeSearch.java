@@ -67,6 +67,8 @@ final class FakeSearch implements AutoCloseable {
     final AtomicReference<String> lastRestore = new AtomicReference<>();
     /** While true, no snapshot can be deleted. */
     final AtomicBoolean deletionFails = new AtomicBoolean();
+    /** While true, requests about snapshots get status 401, so that a Restore waits and its Migration does not. */
+    final AtomicBoolean holdsRestores = new AtomicBoolean();
     /** The version of its node. */
     final AtomicReference<String> version = new AtomicReference<>("8.19.21");
     /** While true, every request gets status 401, except those for marks: so a test can hold a Migration at its Restore. */
@@ -196,6 +198,9 @@ final class FakeSearch implements AutoCloseable {
 
     private synchronized Answer answer(String method, String[] path, String text) throws IOException {
         JsonNode body = JSON.readTree(text.isEmpty() ? "{}" : text);
+        if (holdsRestores.get() && path[0].equals("_snapshot")) {
+            return new Answer(401, Map.of());
+        }
         FakeIndex.Shard next = restoresFinish.get() ? FakeIndex.Shard.STARTED : FakeIndex.Shard.COPYING;
         cluster.indices.values().forEach(i -> i.shards.replaceAll(s -> s == FakeIndex.Shard.STARTED ? s : next));
         return switch (path[0]) {
@@ -210,6 +215,8 @@ final class FakeSearch implements AutoCloseable {
                                         "id1",
                                         Map.of("name", "n1", "roles", List.of("data"), "version", version.get()))));
             case "_component_template" -> path.length == 1 ? templates() : putTemplate(path[1], body);
+            case "_index_template" -> ok(Map.of("index_templates", List.of()));
+            case "_template" -> ok(Map.of());
             case "_tasks" -> ok(Map.of("nodes", Map.of()));
             case "_plugins", "_opendistro" ->
                 new Answer(400, Map.of("error", "no handler found for uri [/_plugins] and method [GET]"));
