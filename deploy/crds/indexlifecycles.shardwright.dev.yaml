@@ -247,7 +247,9 @@ spec:
                   properties:
                     closeAfter:
                       description: "At this age, an index is closed. It then needs\
-                        \ only disk space, and cannot be searched until you open it."
+                        \ only disk space, and cannot be searched until you open it.\
+                        \ An index of a data stream or an alias stays open, because\
+                        \ all searches by that name would fail."
                       maxLength: 10
                       type: string
                       x-kubernetes-validations:

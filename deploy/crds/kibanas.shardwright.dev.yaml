@@ -337,9 +337,10 @@ spec:
                   type: boolean
                 version:
                   description: "Version of Kibana, for example 9.5.3. It cannot be\
-                    \ newer than the cluster, and needs the same major version. Default:\
-                    \ the version of the cluster; after an upgrade of the cluster,\
-                    \ the new one as soon as all nodes have it."
+                    \ newer than the cluster, and needs the same major version; an\
+                    \ existing Kibana can also have 7.17 with 8.x, and 8.18 or 8.19\
+                    \ with 9.x. Default: the version of the cluster; after an upgrade\
+                    \ of the cluster, the new one as soon as all nodes have it."
                   maxLength: 20
                   type: string
                   x-kubernetes-validations:

@@ -140,6 +140,46 @@ spec:
                         && (!has(self.service) || self.service == oldSelf.service)
                         && has(self.aliases) == has(oldSelf.aliases) && (!has(self.aliases)
                         || self.aliases == oldSelf.aliases))
+                definitions:
+                  description: "Exceptions to the pipelines, templates and policies\
+                    \ that are copied. Default: those that the indices need are copied\
+                    \ if the target lacks them, and the Migration waits while one\
+                    \ differs there or cannot be copied. Can be changed at any time."
+                  properties:
+                    include:
+                      description: "Further definitions that the application needs\
+                        \ although no index names them, as kind/name, for example\
+                        \ Pipeline/uploads or StoredScript/search. The kinds are Pipeline,\
+                        \ IndexTemplate, ComponentTemplate, LegacyTemplate, LifecyclePolicy,\
+                        \ SynonymSet, InferenceEndpoint, TrainedModel, StoredScript,\
+                        \ EnrichPolicy, SearchPipeline and IsmPolicy. Default: none."
+                      items:
+                        type: string
+                        maxLength: 255
+                      maxItems: 200
+                      type: array
+                    skip:
+                      description: "Definitions that are not copied and not compared,\
+                        \ as kind/name with * for any characters, for example IndexTemplate/logs\
+                        \ or IsmPolicy/*. The application then gets what the target\
+                        \ has under this name, or nothing. Default: none."
+                      items:
+                        type: string
+                        maxLength: 255
+                      maxItems: 200
+                      type: array
+                  type: object
+                ignoreIndexSettings:
+                  description: "Index settings that are left out of the copied indices\
+                    \ and templates, with * for any characters, for example index.routing.allocation.require.box.\
+                    \ A change applies to the next round. Always left out: allocation\
+                    \ filters with IDs of nodes, and for an Elasticsearch target index.opendistro.*\
+                    \ and index.plugins.*."
+                  items:
+                    type: string
+                    maxLength: 255
+                  maxItems: 40
+                  type: array
                 indexSettings:
                   description: "Index settings during the restore. Afterwards the\
                     \ values from the snapshot are set again. Default: number_of_replicas:\
@@ -235,8 +275,10 @@ spec:
                             roleArn:
                               description: "IAM role. With WebIdentity: the role of\
                                 \ the pods, which is the same for all repositories\
-                                \ of an ElasticCluster. For an Amazon service: the\
-                                \ role that the service uses for S3 (setting role_arn)."
+                                \ of an ElasticCluster; default: the role in the annotation\
+                                \ eks.amazonaws.com/role-arn of their service account.\
+                                \ For an Amazon service: the role that the service\
+                                \ uses for S3 (setting role_arn)."
                               maxLength: 500
                               minLength: 1
                               type: string
@@ -253,10 +295,14 @@ spec:
                               default: InstanceRole
                               description: "Static: access keys from a Secret. WebIdentity:\
                                 \ the token of the service account, exchanged for\
-                                \ the role in roleArn (IRSA). InstanceRole (default):\
-                                \ the role of the host or of the managed service."
+                                \ the role in roleArn (IRSA); from Elasticsearch 8.0.\
+                                \ PodIdentity: the role that EKS Pod Identity associates\
+                                \ with the service account; from 9.6. InstanceRole\
+                                \ (default): the role of the host or of the managed\
+                                \ service."
                               enum:
                                 - InstanceRole
+                                - PodIdentity
                                 - Static
                                 - WebIdentity
                               type: string
@@ -274,6 +320,11 @@ spec:
                               message: "credentials.roleArn has no effect with type\
                                 \ Static: remove it"
                               rule: self.type != 'Static' || !has(self.roleArn)
+                            - fieldPath: .roleArn
+                              message: "credentials.roleArn has no effect with type\
+                                \ PodIdentity, whose association names the role: remove\
+                                \ it"
+                              rule: self.type != 'PodIdentity' || !has(self.roleArn)
                         endpoint:
                           description: "Address of the service, for example https://minio.example.org:9000.\
                             \ Default: Amazon S3."
@@ -286,7 +337,9 @@ spec:
                             \ false."
                           type: boolean
                         region:
-                          description: "Region of the bucket, for example eu-central-1."
+                          description: "Region of the bucket, for example eu-central-1.\
+                            \ Always set it with WebIdentity and PodIdentity: it is\
+                            \ also the region of the pods, so a change restarts them."
                           maxLength: 100
                           minLength: 1
                           type: string
@@ -402,9 +455,10 @@ spec:
                       properties:
                         roleArn:
                           description: "IAM role. With WebIdentity: the role of the\
-                            \ pods, which is the same for all repositories of an ElasticCluster.\
-                            \ For an Amazon service: the role that the service uses\
-                            \ for S3 (setting role_arn)."
+                            \ pods, which is the same for all repositories of an ElasticCluster;\
+                            \ default: the role in the annotation eks.amazonaws.com/role-arn\
+                            \ of their service account. For an Amazon service: the\
+                            \ role that the service uses for S3 (setting role_arn)."
                           maxLength: 500
                           minLength: 1
                           type: string
@@ -421,10 +475,13 @@ spec:
                           default: InstanceRole
                           description: "Static: access keys from a Secret. WebIdentity:\
                             \ the token of the service account, exchanged for the\
-                            \ role in roleArn (IRSA). InstanceRole (default): the\
-                            \ role of the host or of the managed service."
+                            \ role in roleArn (IRSA); from Elasticsearch 8.0. PodIdentity:\
+                            \ the role that EKS Pod Identity associates with the service\
+                            \ account; from 9.6. InstanceRole (default): the role\
+                            \ of the host or of the managed service."
                           enum:
                             - InstanceRole
+                            - PodIdentity
                             - Static
                             - WebIdentity
                           type: string
@@ -442,6 +499,10 @@ spec:
                           message: "credentials.roleArn has no effect with type Static:\
                             \ remove it"
                           rule: self.type != 'Static' || !has(self.roleArn)
+                        - fieldPath: .roleArn
+                          message: "credentials.roleArn has no effect with type PodIdentity,\
+                            \ whose association names the role: remove it"
+                          rule: self.type != 'PodIdentity' || !has(self.roleArn)
                   type: object
                   x-kubernetes-validations:
                     - message: exactly one of clusterRef and external must be set
@@ -541,9 +602,10 @@ spec:
                       properties:
                         roleArn:
                           description: "IAM role. With WebIdentity: the role of the\
-                            \ pods, which is the same for all repositories of an ElasticCluster.\
-                            \ For an Amazon service: the role that the service uses\
-                            \ for S3 (setting role_arn)."
+                            \ pods, which is the same for all repositories of an ElasticCluster;\
+                            \ default: the role in the annotation eks.amazonaws.com/role-arn\
+                            \ of their service account. For an Amazon service: the\
+                            \ role that the service uses for S3 (setting role_arn)."
                           maxLength: 500
                           minLength: 1
                           type: string
@@ -560,10 +622,13 @@ spec:
                           default: InstanceRole
                           description: "Static: access keys from a Secret. WebIdentity:\
                             \ the token of the service account, exchanged for the\
-                            \ role in roleArn (IRSA). InstanceRole (default): the\
-                            \ role of the host or of the managed service."
+                            \ role in roleArn (IRSA); from Elasticsearch 8.0. PodIdentity:\
+                            \ the role that EKS Pod Identity associates with the service\
+                            \ account; from 9.6. InstanceRole (default): the role\
+                            \ of the host or of the managed service."
                           enum:
                             - InstanceRole
+                            - PodIdentity
                             - Static
                             - WebIdentity
                           type: string
@@ -581,6 +646,10 @@ spec:
                           message: "credentials.roleArn has no effect with type Static:\
                             \ remove it"
                           rule: self.type != 'Static' || !has(self.roleArn)
+                        - fieldPath: .roleArn
+                          message: "credentials.roleArn has no effect with type PodIdentity,\
+                            \ whose association names the role: remove it"
+                          rule: self.type != 'PodIdentity' || !has(self.roleArn)
                   type: object
                   x-kubernetes-validations:
                     - message: exactly one of clusterRef and external must be set
@@ -683,6 +752,27 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                definitions:
+                  description: "The pipelines, templates and policies that the indices\
+                    \ need on the target."
+                  properties:
+                    copied:
+                      description: "What the Migration creates on the target, as kind/name.\
+                        \ A roll-back keeps it."
+                      items:
+                        type: string
+                      type: array
+                    ready:
+                      description: Whether the target had all of them at the last
+                        check.
+                      type: boolean
+                    unresolved:
+                      description: "What differs on the target or cannot be copied,\
+                        \ as kind/name."
+                      items:
+                        type: string
+                      type: array
+                  type: object
                 documents:
                   description: How many documents were compared and match.
                   type: integer
@@ -694,6 +784,21 @@ spec:
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer
+                pendingPolicies:
+                  description: The lifecycle policies that indices of the target get
+                    after the switch. Absent when they have them.
+                  items:
+                    properties:
+                      indices:
+                        description: "The indices, with their names on the target."
+                        items:
+                          type: string
+                        type: array
+                      name:
+                        description: The name of the policy.
+                        type: string
+                    type: object
+                  type: array
                 phase:
                   description: The current phase.
                   enum:
@@ -708,6 +813,7 @@ spec:
                     - Restoring
                     - RollingBack
                     - Snapshotting
+                    - StartingPolicies
                     - Switched
                     - Switching
                     - Waiting
@@ -720,8 +826,9 @@ spec:
                   description: The cluster from which the documents are copied.
                   type: string
                 startedAt:
-                  description: When the first change was made to a cluster (RFC 3339).
-                    Afterwards only cutover can change.
+                  description: "When the first change was made to a cluster (RFC 3339).\
+                    \ Afterwards only cutover, definitions and ignoreIndexSettings\
+                    \ can change."
                   type: string
                 switchedAt:
                   description: "When the application was switched to the target (RFC\
@@ -752,7 +859,7 @@ spec:
                 == has(oldSelf.spec.cutover)'
             - fieldPath: .spec
               message: "the spec cannot change after the Migration has started, except\
-                \ for cutover: create a new Migration"
+                \ for cutover, definitions and ignoreIndexSettings: create a new Migration"
               rule: '!has(oldSelf.status) || !has(oldSelf.status.startedAt) || (has(self.spec.source)
                 == has(oldSelf.spec.source) && (!has(self.spec.source) || self.spec.source
                 == oldSelf.spec.source) && has(self.spec.target) == has(oldSelf.spec.target)

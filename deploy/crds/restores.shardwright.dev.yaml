@@ -167,7 +167,7 @@ spec:
                   type: boolean
                 featureStates:
                   description: "Features whose system indices are restored, for example\
-                    \ security. Default: none."
+                    \ security. They replace those of the cluster. Default: none."
                   items:
                     type: string
                     maxLength: 255
@@ -201,7 +201,7 @@ spec:
                 indices:
                   description: "Indices and data streams of the snapshot: names, and\
                     \ patterns with * and a leading - to leave some out. Default:\
-                    \ all."
+                    \ all. [\"-*\"] restores only featureStates and the global state."
                   items:
                     type: string
                     maxLength: 255
@@ -213,10 +213,22 @@ spec:
                     \ delete or shrink them. Keep: they have those of the snapshot.\
                     \ The age of an index counts from its first creation or rollover,\
                     \ so that a policy may delete an old one minutes after the restore.\
-                    \ Use Keep when this cluster replaces the one that took the snapshot."
+                    \ Use Keep when this cluster replaces the one that took the snapshot.\
+                    \ Remove also disables the lifecycles of restored data streams."
                   enum:
                     - Keep
                     - Remove
+                  type: string
+                mountedIndices:
+                  description: "Indices that were mounted from another snapshot (searchable\
+                    \ snapshots). Restore (default): they are mounted again, which\
+                    \ needs that snapshot, its repository and a license. Skip: they\
+                    \ are not restored, and the other indices of their data streams\
+                    \ are restored without the data stream. Only a Snapshot resource\
+                    \ shows which indices were mounted."
+                  enum:
+                    - Restore
+                    - Skip
                   type: string
                 partial:
                   description: "true: indices with shards that are missing in the\
@@ -492,8 +504,8 @@ spec:
                         type: object
                       type: array
                     mismatchesConfigMap:
-                      description: ConfigMap with all indices that differ. Absent
-                        if there are 20 or fewer.
+                      description: ConfigMap with all indices that differ or were
+                        not compared. Absent if both lists are complete.
                       type: string
                     notCompared:
                       description: "The first 20 restored indices that could not be\

@@ -89,13 +89,54 @@ spec:
                         \ account), and either key (its access key) or sas_token.\
                         \ For an ElasticCluster, the operator adds them to the keystore\
                         \ of every node. For an external cluster, its administrator\
-                        \ must add them."
+                        \ must add them. With identity, only account is needed and\
+                        \ used."
                       maxLength: 253
                       minLength: 1
                       type: string
+                    identity:
+                      description: "The nodes use an identity of Microsoft Entra,\
+                        \ and no key. From Elasticsearch 8.16. Default: they use key\
+                        \ or sas_token."
+                      properties:
+                        clientId:
+                          description: "Client ID of the identity, which is the same\
+                            \ for all repositories of an ElasticCluster. It needs\
+                            \ a federated credential for the service account of the\
+                            \ pods."
+                          maxLength: 100
+                          minLength: 1
+                          type: string
+                        tenantId:
+                          description: ID of the tenant of the identity.
+                          maxLength: 100
+                          minLength: 1
+                          type: string
+                        type:
+                          description: "WorkloadIdentity: the token of the service\
+                            \ account, exchanged for the identity in clientId. ManagedIdentity:\
+                            \ the identity of the host, or one that a podTemplate\
+                            \ gives to the pods."
+                          enum:
+                            - ManagedIdentity
+                            - WorkloadIdentity
+                          type: string
+                      required:
+                        - type
+                      type: object
+                      x-kubernetes-validations:
+                        - message: "identity.clientId and identity.tenantId must be\
+                            \ set with type WorkloadIdentity, and only with it"
+                          rule: "self.type == 'WorkloadIdentity' ? has(self.clientId)\
+                            \ && has(self.tenantId) : !has(self.clientId) && !has(self.tenantId)"
                   required:
                     - container
                   type: object
+                  x-kubernetes-validations:
+                    - fieldPath: .credentialsSecretName
+                      message: "azure.credentialsSecretName must be set with identity:\
+                        \ a Secret with the key account"
+                      rule: '!has(self.identity) || has(self.credentialsSecretName)'
                 clusterRef:
                   description: The ElasticCluster on which it is registered. Either
                     this or external.
@@ -289,9 +330,10 @@ spec:
                       properties:
                         roleArn:
                           description: "IAM role. With WebIdentity: the role of the\
-                            \ pods, which is the same for all repositories of an ElasticCluster.\
-                            \ For an Amazon service: the role that the service uses\
-                            \ for S3 (setting role_arn)."
+                            \ pods, which is the same for all repositories of an ElasticCluster;\
+                            \ default: the role in the annotation eks.amazonaws.com/role-arn\
+                            \ of their service account. For an Amazon service: the\
+                            \ role that the service uses for S3 (setting role_arn)."
                           maxLength: 500
                           minLength: 1
                           type: string
@@ -308,10 +350,13 @@ spec:
                           default: InstanceRole
                           description: "Static: access keys from a Secret. WebIdentity:\
                             \ the token of the service account, exchanged for the\
-                            \ role in roleArn (IRSA). InstanceRole (default): the\
-                            \ role of the host or of the managed service."
+                            \ role in roleArn (IRSA); from Elasticsearch 8.0. PodIdentity:\
+                            \ the role that EKS Pod Identity associates with the service\
+                            \ account; from 9.6. InstanceRole (default): the role\
+                            \ of the host or of the managed service."
                           enum:
                             - InstanceRole
+                            - PodIdentity
                             - Static
                             - WebIdentity
                           type: string
@@ -329,6 +374,10 @@ spec:
                           message: "credentials.roleArn has no effect with type Static:\
                             \ remove it"
                           rule: self.type != 'Static' || !has(self.roleArn)
+                        - fieldPath: .roleArn
+                          message: "credentials.roleArn has no effect with type PodIdentity,\
+                            \ whose association names the role: remove it"
+                          rule: self.type != 'PodIdentity' || !has(self.roleArn)
                     endpoint:
                       description: "Address of the service, for example https://minio.example.org:9000.\
                         \ Default: Amazon S3."
@@ -340,7 +389,9 @@ spec:
                         \ Most services other than Amazon S3 need this. Default false."
                       type: boolean
                     region:
-                      description: "Region of the bucket, for example eu-central-1."
+                      description: "Region of the bucket, for example eu-central-1.\
+                        \ Always set it with WebIdentity and PodIdentity: it is also\
+                        \ the region of the pods, so a change restarts them."
                       maxLength: 100
                       minLength: 1
                       type: string

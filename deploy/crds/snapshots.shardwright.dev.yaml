@@ -181,7 +181,8 @@ spec:
                   description: ConfigMap with the number of documents of each index.
                   type: string
                 documents:
-                  description: Number of documents in these indices.
+                  description: "Number of documents in these indices, without those\
+                    \ of mounted indices."
                   type: integer
                 duration:
                   description: "How long Elasticsearch took, for example 272s."

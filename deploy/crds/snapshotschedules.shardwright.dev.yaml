@@ -105,8 +105,9 @@ spec:
                         \ the name <schedule>-drill, which is deleted afterwards with\
                         \ its volumes. Only for repositories with clusterRef: version,\
                         \ image, config, pod template and secure settings are copied\
-                        \ from that cluster. The operator needs an additional permission:\
-                        \ deploy/drill-clusters."
+                        \ from that cluster, and the pods use its service account.\
+                        \ The drill ends if its repository is not ready after an hour.\
+                        \ The operator needs an additional permission: deploy/drill-clusters."
                       properties:
                         replicas:
                           default: 1
