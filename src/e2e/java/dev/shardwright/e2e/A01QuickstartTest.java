@@ -2,7 +2,6 @@ package dev.shardwright.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.e2e.harness.AuditLog;
@@ -23,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,8 @@ class A01QuickstartTest {
         if (!writes.isEmpty()) {
             figures.record("quickstart-api-writes" + suffix, writes);
             assertThat(writes)
-                    .as("writes of the operator until green, without periodic progress and a second opening of the budgets")
+                    .as(
+                            "writes of the operator until green, without periodic progress and a second opening of the budgets")
                     .allSatisfy(n -> assertThat(n).isLessThanOrEqualTo(MAX_WRITES));
         }
     }

@@ -125,10 +125,8 @@ class C03PreparedTargetTest {
         migrate("Proceed", "");
         awaitSwitch();
         Waiting.until(
-                "the rollover",
-                SOON,
-                () -> to.get("/app-000001/_ilm/explain").toString(),
-                () -> to.get("/_alias/app").has("app-000002"));
+                "the rollover", SOON, () -> to.get("/app-000001/_ilm/explain").toString(), () -> to.get("/_alias/app")
+                        .has("app-000002"));
         series.assertWorks(to, "app");
     }
 }

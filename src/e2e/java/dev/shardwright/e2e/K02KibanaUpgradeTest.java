@@ -58,10 +58,8 @@ class K02KibanaUpgradeTest {
         assertThat(earlier).isNotEqualTo(newest);
         operator.awaitReady();
         KibanaResource.provideImages(earlier, newest);
-        Cluster cluster = namespaces
-                .open("k2-back")
-                .apply(ClusterManifest.load("single"))
-                .awaitGreen();
+        Cluster cluster =
+                namespaces.open("k2-back").apply(ClusterManifest.load("single")).awaitGreen();
         KibanaResource kibana =
                 new KibanaResource(cluster, "logs").apply("version: " + earlier).awaitReady();
         String connector = kibana.createConnector();

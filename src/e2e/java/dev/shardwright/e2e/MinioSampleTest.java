@@ -33,7 +33,8 @@ class MinioSampleTest {
     private static final String SHARD_FILE = "minio/indices/.*/__.*";
 
     @Test
-    @DisplayName("MinIO: the sample takes a snapshot with TLS, which is restored and deleted; a missing bucket is named")
+    @DisplayName(
+            "MinIO: the sample takes a snapshot with TLS, which is restored and deleted; a missing bucket is named")
     void sample(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("minio");
@@ -61,7 +62,8 @@ class MinioSampleTest {
         assertThat(cluster.elastic().count("copy-logs")).isEqualTo(2_000);
 
         // Elasticsearch only logs it if the server refuses its request that deletes many objects.
-        String snapshot = resources.get(Snapshot.class, "minio-once").getStatus().snapshot();
+        String snapshot =
+                resources.get(Snapshot.class, "minio-once").getStatus().snapshot();
         cluster.elastic().send("DELETE", "/_snapshot/" + REPOSITORY + "/" + snapshot, null);
         Waiting.until(
                 "the files of the snapshot to be deleted",

@@ -89,8 +89,10 @@ class P02LifecycleTest {
                 allowDeletionWithoutSnapshot: true
                 """);
 
-        old.await("all rules applied", OldIndices.SOON, status -> status.current() == null
-                && old.state(plain).equals("close"));
+        old.await(
+                "all rules applied",
+                OldIndices.SOON,
+                status -> status.current() == null && old.state(plain).equals("close"));
         assertThat(old.status().kept())
                 .extracting(index -> index.reason() + " " + index.index())
                 .containsExactly("Closed " + closed, "LastOfAlias " + last, "KeptOpen " + searched);

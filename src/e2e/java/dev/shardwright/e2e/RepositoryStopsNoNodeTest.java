@@ -98,7 +98,10 @@ class RepositoryStopsNoNodeTest {
         TestNamespace namespace = namespaces.open("azure-deleted");
         Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();
         Assumptions.assumeTrue(
-                cluster.elastic().get("/_nodes/plugins").findValuesAsText("name").contains("repository-azure"),
+                cluster.elastic()
+                        .get("/_nodes/plugins")
+                        .findValuesAsText("name")
+                        .contains("repository-azure"),
                 "needs the module repository-azure of the official image");
         ClusterManifest manifest = ClusterManifest.load("single")
                 .put(
@@ -122,7 +125,9 @@ class RepositoryStopsNoNodeTest {
                 "the spec to be applied",
                 Changes.A_FEW_NODES,
                 () -> resources.state(ElasticCluster.class, "single", "Stalled"),
-                () -> !resources.state(ElasticCluster.class, "single", "Stalled").contains("InvalidSpec"));
+                () -> !resources
+                        .state(ElasticCluster.class, "single", "Stalled")
+                        .contains("InvalidSpec"));
         Map<String, String> before = cluster.awaitSettled(Changes.A_FEW_NODES).incarnations();
 
         resources.delete(SnapshotRepository.class, "backups", Changes.A_FEW_NODES);

@@ -65,10 +65,11 @@ class RestoreCoverageTest {
     void memberOfAnyName() {
         api.index("orders", 3);
         String name = snapshot("stream", "indices: [" + STREAM + ", orders]\nincludeGlobalState: false");
-        String byName = "repositoryRef: {name: backups}\nsnapshot: " + name
-                + "\ncompareWith: {clusterRef: {name: single}}\n";
+        String byName =
+                "repositoryRef: {name: backups}\nsnapshot: " + name + "\ncompareWith: {clusterRef: {name: single}}\n";
 
-        for (var source : Map.of("with", "snapshotRef: {name: stream}\n", "without", byName).entrySet()) {
+        for (var source : Map.of("with", "snapshotRef: {name: stream}\n", "without", byName)
+                .entrySet()) {
             String prefix = source.getKey() + "-";
             String spec = source.getValue() + "rename: {pattern: (.+), replacement: " + prefix + "$1}\n";
 
@@ -106,7 +107,8 @@ class RestoreCoverageTest {
 
         assertThat(restore("feature", "snapshotRef: {name: feature}\nfeatureStates: [security]", "StateRestored"))
                 .contains(".security-7");
-        Waiting.until("the role", SOON, () -> "", () -> api.get("/_security/role").has("shop"));
+        Waiting.until(
+                "the role", SOON, () -> "", () -> api.get("/_security/role").has("shop"));
     }
 
     @Test
@@ -115,7 +117,9 @@ class RestoreCoverageTest {
         snapshot("geoip", "indices: ['-*']");
 
         assertThat(restore(
-                        "geoip", "snapshotRef: {name: geoip}\nindices: ['-*']\nfeatureStates: [geoip]", "StateRestored"))
+                        "geoip",
+                        "snapshotRef: {name: geoip}\nindices: ['-*']\nfeatureStates: [geoip]",
+                        "StateRestored"))
                 .containsExactly(".geoip_databases");
     }
 
@@ -166,7 +170,8 @@ class RestoreCoverageTest {
         api.get("/_cluster/state/metadata?filter_path=metadata.indices.*.settings.index.uuid")
                 .at("/metadata/indices")
                 .properties()
-                .forEach(index -> names.put(index.getValue().at("/settings/index/uuid").asText(), index.getKey()));
+                .forEach(index ->
+                        names.put(index.getValue().at("/settings/index/uuid").asText(), index.getKey()));
         return names;
     }
 }

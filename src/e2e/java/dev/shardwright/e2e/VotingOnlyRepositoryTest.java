@@ -46,7 +46,10 @@ class VotingOnlyRepositoryTest {
                 .apply("Snapshot", "once", "repositoryRef: {name: backups}\n");
 
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
-        assertThat(resources.get(SnapshotRepository.class, "backups").getStatus().verifiedNodes())
+        assertThat(resources
+                        .get(SnapshotRepository.class, "backups")
+                        .getStatus()
+                        .verifiedNodes())
                 .isEqualTo(2);
         resources.await(Snapshot.class, "once", "Succeeded", "True", "Completed", SOON);
     }

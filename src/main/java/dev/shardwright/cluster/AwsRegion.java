@@ -62,9 +62,7 @@ final class AwsRegion {
         boolean isNeeded = s3.credentials().type() == S3Credentials.Type.WebIdentity
                 && needsRegion(cluster.getSpec().version())
                 && seen.statefulSets().stream().noneMatch(AwsRegion::findsRegionByItself);
-        return isNeeded
-                ? List.of(TokenMount.variable(WebIdentityPod.REGION, mainRegion(s3.credentials())))
-                : List.of();
+        return isNeeded ? List.of(TokenMount.variable(WebIdentityPod.REGION, mainRegion(s3.credentials()))) : List.of();
     }
 
     /** Other services with an S3 API have regions of any name, from which the SDK may not be able to make an address. */

@@ -31,7 +31,12 @@ public final class ClusterDirectory {
      * @param target the address for requests
      */
     public record Entry(
-            String uid, Optional<String> clusterUuid, Set<String> members, Optional<String> changing, IdentitySupport identities, Target target) {}
+            String uid,
+            Optional<String> clusterUuid,
+            Set<String> members,
+            Optional<String> changing,
+            IdentitySupport identities,
+            Target target) {}
 
     /** The data about a cluster; empty if it does not exist or was not reconciled yet. */
     public Optional<Entry> find(String namespace, String name) {

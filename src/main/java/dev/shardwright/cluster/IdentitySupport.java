@@ -33,7 +33,8 @@ public record IdentitySupport(String version, boolean hasWebIdentity) {
     /** Why the nodes cannot use the credentials of a repository, and what to do; empty if they can. */
     public Optional<String> refusal(SnapshotRepository repository) {
         if (hasAzureIdentity(repository)) {
-            return needs(repository, "azure.identity", AZURE_IDENTITY, "remove it and add key or sas_token to the Secret");
+            return needs(
+                    repository, "azure.identity", AZURE_IDENTITY, "remove it and add key or sas_token to the Secret");
         }
         return NodeIdentities.aws(repository).flatMap(identity -> {
             String field = "s3.credentials.type: " + identity.type();
@@ -66,11 +67,14 @@ public record IdentitySupport(String version, boolean hasWebIdentity) {
         return isAtLeast(version, first)
                 ? Optional.empty()
                 : Optional.of(field + " needs Elasticsearch " + first.major() + "." + first.minor()
-                        + " or newer, but ElasticCluster " + repository.getSpec().clusterRef().name() + " has " + version
+                        + " or newer, but ElasticCluster "
+                        + repository.getSpec().clusterRef().name() + " has " + version
                         + ". Upgrade it, or " + instead);
     }
 
     private static boolean isAtLeast(String version, ElasticVersion first) {
-        return ElasticVersion.parse(version).filter(v -> v.compareTo(first) >= 0).isPresent();
+        return ElasticVersion.parse(version)
+                .filter(v -> v.compareTo(first) >= 0)
+                .isPresent();
     }
 }

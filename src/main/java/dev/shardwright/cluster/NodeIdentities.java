@@ -96,8 +96,10 @@ public record NodeIdentities(List<SnapshotRepository> repositories) {
         }
         List<Map<String, Object>> env = new ArrayList<>();
         env.add(TokenMount.variable(WebIdentityPod.TOKEN, WEB_IDENTITY.path()));
-        env.add(TokenMount.variable("AWS_ROLE_SESSION_NAME", cluster.getMetadata().getName()));
-        Optional.ofNullable(identity.roleArn()).ifPresent(arn -> env.add(TokenMount.variable(WebIdentityPod.ROLE, arn)));
+        env.add(TokenMount.variable(
+                "AWS_ROLE_SESSION_NAME", cluster.getMetadata().getName()));
+        Optional.ofNullable(identity.roleArn())
+                .ifPresent(arn -> env.add(TokenMount.variable(WebIdentityPod.ROLE, arn)));
         return WEB_IDENTITY.addTo(cluster, env);
     }
 

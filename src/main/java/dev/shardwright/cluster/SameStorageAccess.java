@@ -23,7 +23,9 @@ public final class SameStorageAccess {
     public static ElasticClusterSpec of(ElasticCluster original, ElasticClusterSpec copy, Set<String> missingClients) {
         Map<String, Object> account = Map.of(
                 "spec",
-                Map.of("serviceAccountName", Names.serviceAccount(original.getMetadata().getName())));
+                Map.of(
+                        "serviceAccountName",
+                        Names.serviceAccount(original.getMetadata().getName())));
         return ElasticClusterSpecBuilder.builder(copy)
                 .config(AzureClients.without(copy.config(), missingClients))
                 .build()

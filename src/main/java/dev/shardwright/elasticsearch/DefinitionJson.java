@@ -44,13 +44,14 @@ final class DefinitionJson {
                 all.put(entry.path("name").textValue(), content(kind, entry.path(field)));
             }
         } else {
-            answer.properties().forEach(entry -> all.put(
-                    entry.getKey(),
-                    content(
-                            kind,
-                            kind == Definition.Kind.LifecyclePolicy
-                                    ? entry.getValue().path("policy")
-                                    : entry.getValue())));
+            answer.properties()
+                    .forEach(entry -> all.put(
+                            entry.getKey(),
+                            content(
+                                    kind,
+                                    kind == Definition.Kind.LifecyclePolicy
+                                            ? entry.getValue().path("policy")
+                                            : entry.getValue())));
         }
         return all;
     }
@@ -117,10 +118,12 @@ final class DefinitionJson {
     static Optional<JsonNode> one(Definition definition, ObjectNode answer) {
         return switch (definition.kind()) {
             case StoredScript -> Optional.of(object(answer.path("script")).retain("lang", "source"));
-            case SearchPipeline -> Optional.of(object(answer.path(definition.name())).remove(DATES));
+            case SearchPipeline ->
+                Optional.of(object(answer.path(definition.name())).remove(DATES));
             case SynonymSet -> {
                 ObjectNode set = JsonNodeFactory.instance.objectNode();
-                ArrayNode rules = set.put("count", answer.path("count").asLong()).putArray("rules");
+                ArrayNode rules =
+                        set.put("count", answer.path("count").asLong()).putArray("rules");
                 list(answer, "synonyms_set").stream()
                         .map(rule -> rule.path("synonyms").asText())
                         .sorted()

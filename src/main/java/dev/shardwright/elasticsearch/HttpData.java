@@ -79,8 +79,8 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
 
     @Override
     public Reply<Map<String, RepositoryInfo>> repositories() {
-        return client.ask(
-                Request.getMap("/_snapshot?master_timeout=3s", SnapshotJson.Repository.class, SnapshotJson.Repository::all));
+        return client.ask(Request.getMap(
+                "/_snapshot?master_timeout=3s", SnapshotJson.Repository.class, SnapshotJson.Repository::all));
     }
 
     @Override
@@ -185,9 +185,7 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
      */
     @Override
     public Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
-        if (restore.indices().isEmpty()
-                && !restore.globalState()
-                && NO_FEATURES.containsAll(restore.featureStates())) {
+        if (restore.indices().isEmpty() && !restore.globalState() && NO_FEATURES.containsAll(restore.featureStates())) {
             return Reply.failure(
                     FailureKind.UNEXPECTED,
                     "The request was not sent: a restore without indices would restore all of them.");
@@ -205,8 +203,9 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
 
     private Reply<Outcome<Done>> startRestore(
             String repository, String snapshot, NewRestore wanted, List<String> features) {
-        Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> hasStarted(es.snapshot()
-                .restore(restore -> {
+        Request<Done> request = Request.confirmed(
+                SERVER_TIMEOUTS,
+                es -> hasStarted(es.snapshot().restore(restore -> {
                     wanted.renaming().ifPresent(name -> restore.renamePattern(name.pattern())
                             .renameReplacement(name.replacement()));
                     if (!features.isEmpty()) {

@@ -72,9 +72,13 @@ record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
         String all = definition.kind() == Definition.Kind.SynonymSet ? "?size=10000" : "";
         Request<Optional<JsonNode>> request = Request.get(
                         route.of(definition) + all, ObjectNode.class, answer -> DefinitionJson.one(definition, answer))
-                .accepting(error ->
-                        isNotOffered(error) || error.status() == 404 ? Optional.of(Optional.empty()) : Optional.empty());
-        return needing(route.read, "read " + definition, client.ask(request.as(Kind.SLOW).refusable()));
+                .accepting(error -> isNotOffered(error) || error.status() == 404
+                        ? Optional.of(Optional.empty())
+                        : Optional.empty());
+        return needing(
+                route.read,
+                "read " + definition,
+                client.ask(request.as(Kind.SLOW).refusable()));
     }
 
     /** Only templates have a request that never replaces one. The others are looked up directly before. */
@@ -129,7 +133,8 @@ record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
     private static <T> Reply<T> needing(String privilege, String action, Reply<T> reply) {
         return reply instanceof Reply.Failure<T>(var problem, var message) && problem == FailureKind.FORBIDDEN
                 ? Reply.failure(
-                        problem, "To " + action + ", the user needs the cluster privilege " + privilege + ". " + message)
+                        problem,
+                        "To " + action + ", the user needs the cluster privilege " + privilege + ". " + message)
                 : reply;
     }
 }

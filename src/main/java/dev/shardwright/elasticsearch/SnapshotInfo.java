@@ -76,6 +76,7 @@ public record SnapshotInfo(
                 metadata,
                 featureStates.isEmpty() ? Map.of() : Map.of(featureStates.getFirst(), featureIndices));
     }
+
     public enum State {
         IN_PROGRESS,
         SUCCESS,

@@ -38,7 +38,8 @@ final class SnapshotJson {
         }
 
         static Map<String, RepositoryInfo> all(Map<String, Repository> repositories) {
-            return repositories.keySet().stream().collect(Collectors.toMap(name -> name, name -> info(repositories, name)));
+            return repositories.keySet().stream()
+                    .collect(Collectors.toMap(name -> name, name -> info(repositories, name)));
         }
 
         /** The server nests keys with dots, also with flat_settings. */

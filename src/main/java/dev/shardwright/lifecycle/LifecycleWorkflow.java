@@ -158,8 +158,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 .map(index -> index.reason())
                 .anyMatch(reason -> reason.equals(LifecycleReason.AwaitsSnapshot.name())
                         || reason.equals(LifecycleReason.NotInSnapshot.name()));
-        boolean failsSearches = plan.kept().stream().anyMatch(index -> index.reason()
-                .equals(LifecycleReason.Closed.name()));
+        boolean failsSearches =
+                plan.kept().stream().anyMatch(index -> index.reason().equals(LifecycleReason.Closed.name()));
         Duration usual = plan.unreadable().isEmpty() && !failsSearches ? LATEST : RETRY;
         Duration longest = awaitsSnapshot ? SNAPSHOT : usual;
         return quiet.or(() -> Stream.concat(

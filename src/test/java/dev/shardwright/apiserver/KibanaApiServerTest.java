@@ -201,7 +201,9 @@ class KibanaApiServerTest extends OperatorTest {
 
         apply("");
         patiently().until(() -> image().endsWith(":9.5.0"));
-        assertThat(snapshots()).as("users have saved objects since the first one").hasSize(2);
+        assertThat(snapshots())
+                .as("users have saved objects since the first one")
+                .hasSize(2);
     }
 
     /** As docs/kibana.md says: stop Kibana, restore its feature, and set the earlier version. */
@@ -243,7 +245,9 @@ class KibanaApiServerTest extends OperatorTest {
         runs(from, field);
         PodTemplateSpec template = deployment().getSpec().getTemplate();
         upgradeCluster(to);
-        patiently().until(() -> !image().endsWith(from) || condition("Stalled").getStatus().equals("True"));
+        patiently()
+                .until(() -> !image().endsWith(from)
+                        || condition("Stalled").getStatus().equals("True"));
 
         assertThat(deployment().getSpec().getTemplate()).isEqualTo(template);
         becomes("Stalled", "True ConfigRefused");

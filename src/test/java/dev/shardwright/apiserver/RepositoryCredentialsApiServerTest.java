@@ -58,7 +58,11 @@ class RepositoryCredentialsApiServerTest extends BackupTest {
         becomes(SnapshotRepository.class, "agent", "Ready", "False InvalidSpec", "PodIdentity needs Elasticsearch 9.6");
         becomes(SnapshotRepository.class, "irsa", "Ready", "False ClusterNotFormed");
         patiently().untilAsserted(() -> {
-            assertThat(client.apps().statefulSets().inNamespace(namespace).list().getItems())
+            assertThat(client.apps()
+                            .statefulSets()
+                            .inNamespace(namespace)
+                            .list()
+                            .getItems())
                     .isNotEmpty()
                     .allSatisfy(set -> assertThat(set.getSpec()
                                     .getTemplate()

@@ -29,8 +29,8 @@ class WebIdentityTest {
 
     @Test
     void tokenIsWhereThePluginLooksForIt() {
-        PodTemplateSpec template = template(addTo(
-                Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}"))));
+        PodTemplateSpec template = template(
+                addTo(Fixtures.cluster(), List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}"))));
 
         Container elasticsearch = elasticsearch(template);
         assertThat(variables(elasticsearch))
@@ -69,8 +69,7 @@ class WebIdentityTest {
     @ValueSource(strings = {"{type: InstanceRole}", "{type: Static, secretName: keys}"})
     void otherCredentialsChangeNoPod(String credentials) {
         ElasticCluster cluster = Fixtures.cluster();
-        assertThat(addTo(cluster, List.of(repository("s3", credentials))))
-                .isSameAs(cluster);
+        assertThat(addTo(cluster, List.of(repository("s3", credentials)))).isSameAs(cluster);
         assertThat(addTo(cluster, List.of())).isSameAs(cluster);
     }
 
@@ -80,8 +79,7 @@ class WebIdentityTest {
                 "roles: [data, ingest]",
                 "roles: [data, ingest], podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name:"
                         + " AWS_ROLE_SESSION_NAME, value: mine}, {name: A, value: b}]}]}}"));
-        ElasticCluster with =
-                addTo(cluster, List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}")));
+        ElasticCluster with = addTo(cluster, List.of(repository("s3", "{type: WebIdentity, roleArn: '" + ROLE + "'}")));
         NodePool data = with.getSpec().nodePools().stream()
                 .filter(p -> !p.podTemplate().isEmpty() && p.holdsShards())
                 .findFirst()

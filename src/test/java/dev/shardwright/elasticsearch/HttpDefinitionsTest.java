@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpDefinitionsTest extends OneDataServerTest {
-    private static final JsonNode CONTENT = JsonNodeFactory.instance.objectNode().put("a", 1);
+    private static final JsonNode CONTENT =
+            JsonNodeFactory.instance.objectNode().put("a", 1);
 
     private DefinitionApi definitions() {
         return DefinitionApi.of(api);
@@ -95,7 +96,8 @@ class HttpDefinitionsTest extends OneDataServerTest {
         "IndexTemplate, manage_index_templates, manage_index_templates"
     })
     void aMissingPrivilegeIsNamed(Kind kind, String read, String write) {
-        String denied = "{\"error\":{\"type\":\"security_exception\",\"reason\":\"" + "unauthorized ".repeat(40) + "\"}}";
+        String denied =
+                "{\"error\":{\"type\":\"security_exception\",\"reason\":\"" + "unauthorized ".repeat(40) + "\"}}";
         server.answers(403, denied);
         assertThat(failure(definitions().definitions(kind)).message()).contains("cluster privilege " + read);
         server.answers(exchange ->

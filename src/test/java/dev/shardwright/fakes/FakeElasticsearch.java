@@ -206,8 +206,9 @@ public class FakeElasticsearch implements DataApi {
         if (wanted.indices().stream().anyMatch(i -> indices.containsKey(i) && indices.get(i).system)) {
             return refused(400, "illegal_argument_exception", "the [indices] parameter includes system indices");
         }
-        Optional<String> gone =
-                withMembers(wanted.indices(), streams).stream().filter(i -> !indices.containsKey(i)).findFirst();
+        Optional<String> gone = withMembers(wanted.indices(), streams).stream()
+                .filter(i -> !indices.containsKey(i))
+                .findFirst();
         if (gone.isPresent() && !wanted.ignoreUnavailable()) {
             return noIndex(gone.get());
         }

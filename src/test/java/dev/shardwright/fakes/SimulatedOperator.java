@@ -174,19 +174,22 @@ public final class SimulatedOperator {
 
     /** A client for another fake, which has further requests of this cluster. */
     public <T> T clientFor(Class<T> api, T fake, FakeElasticsearch cluster) {
-        return api.cast(Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
-            requests++;
-            request = method.getName();
-            Supplier<Object> call = () -> {
-                try {
-                    return method.invoke(fake, arguments);
-                } catch (ReflectiveOperationException e) {
-                    throw new LinkageError(method.getName(), e);
-                }
-            };
-            Optional<Object> answer = cluster.isUnreachable ? Optional.empty() : send(Receiver.Elasticsearch, call);
-            return answer.orElseGet(() -> Reply.failure(problems.get(random.nextInt(problems.size())), "no answer"));
-        }));
+        return api.cast(
+                Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
+                    requests++;
+                    request = method.getName();
+                    Supplier<Object> call = () -> {
+                        try {
+                            return method.invoke(fake, arguments);
+                        } catch (ReflectiveOperationException e) {
+                            throw new LinkageError(method.getName(), e);
+                        }
+                    };
+                    Optional<Object> answer =
+                            cluster.isUnreachable ? Optional.empty() : send(Receiver.Elasticsearch, call);
+                    return answer.orElseGet(
+                            () -> Reply.failure(problems.get(random.nextInt(problems.size())), "no answer"));
+                }));
     }
 
     /** Sends a request to the API server. */

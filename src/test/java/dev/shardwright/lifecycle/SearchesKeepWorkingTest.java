@@ -114,11 +114,10 @@ class SearchesKeepWorkingTest {
     @Test
     void indicesThatStayOpenDoNotHideOthersInTheStatus() {
         world.edit("clusterRef: {name: es}\nindices: [app-*]\nrules: {closeAfter: 30d}");
-        LocalDate.of(2025, 1, 1)
-                .datesUntil(LocalDate.of(2025, 3, 1))
-                .forEach(day -> world.add("app-" + day.toString().replace('-', '.'), 1)
-                        .aliases
-                        .put("all", false));
+        LocalDate.of(2025, 1, 1).datesUntil(LocalDate.of(2025, 3, 1)).forEach(day -> world.add(
+                        "app-" + day.toString().replace('-', '.'), 1)
+                .aliases
+                .put("all", false));
         world.add("app-without-date", 1);
         world.runFor(HOUR);
 

@@ -58,7 +58,8 @@ final class SavedObjects {
         if (version.isAtLeast(9, 0) && !versions.last().isAtLeast(8, 18)) {
             throw new Fatal(
                     1,
-                    "Kibana " + versions.last() + " deployment detected. Please upgrade to Kibana 8.18.0 or newer before"
+                    "Kibana " + versions.last()
+                            + " deployment detected. Please upgrade to Kibana 8.18.0 or newer before"
                             + " upgrading to 9.x series.");
         }
         if (!versions.contains(version)) {

@@ -1,10 +1,10 @@
 package dev.shardwright.e2e.harness;
 
-import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -25,6 +25,7 @@ final class InstanceMetadata {
         Optional<JsonNode> found = list.valueStream()
                 .filter(item -> name.equals(item.path("name").asText()))
                 .findFirst();
-        return found.map(ObjectNode.class::cast).orElseGet(() -> list.addObject().put("name", name));
+        return found.map(ObjectNode.class::cast)
+                .orElseGet(() -> list.addObject().put("name", name));
     }
 }

@@ -27,7 +27,8 @@ public final class Pods {
 
     /** Whether all of its containers have ended for ever. */
     public static boolean hasEnded(Pod pod) {
-        return Stream.of("Failed", "Succeeded").anyMatch(phase -> phase.equals(pod.getStatus().getPhase()));
+        return Stream.of("Failed", "Succeeded")
+                .anyMatch(phase -> phase.equals(pod.getStatus().getPhase()));
     }
 
     public static String name(Pod pod) {

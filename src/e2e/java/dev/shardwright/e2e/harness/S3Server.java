@@ -166,9 +166,10 @@ public final class S3Server {
                 manifest,
                 Map.of(
                         "SCHEME", tls.isPresent() ? "HTTPS" : "HTTP",
-                        "CERTIFICATES", Serialization.asJson(
-                                tls.map(c -> Map.of("public.crt", c.certificate(), "private.key", c.key()))
-                                        .orElse(Map.of())),
+                        "CERTIFICATES",
+                                Serialization.asJson(
+                                        tls.map(c -> Map.of("public.crt", c.certificate(), "private.key", c.key()))
+                                                .orElse(Map.of())),
                         "IMAGE", image,
                         "ACCESS_KEY", keys.access(),
                         "SECRET_KEY", keys.secret(),

@@ -68,7 +68,8 @@ record S3Trust(Certificates certificates) {
         store.load(null, null);
         byte[] pem = certificates.authority().getBytes(StandardCharsets.UTF_8);
         store.setCertificateEntry(
-                "authority", CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem)));
+                "authority",
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem)));
         return store;
     }
 }

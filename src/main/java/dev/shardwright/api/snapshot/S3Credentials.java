@@ -20,7 +20,8 @@ import io.fabric8.generator.annotation.ValidationRule;
         fieldPath = ".roleArn")
 @ValidationRule(
         value = "self.type != 'PodIdentity' || !has(self.roleArn)",
-        message = "credentials.roleArn has no effect with type PodIdentity, whose association names the role: remove it",
+        message =
+                "credentials.roleArn has no effect with type PodIdentity, whose association names the role: remove it",
         fieldPath = ".roleArn")
 public record S3Credentials(
         @Default("InstanceRole")

@@ -16,8 +16,10 @@ public record S3Location(
         @JsonPropertyDescription("Name of the bucket. It must exist.")
         String bucket,
 
-        @Size(min = 1, max = 100) @JsonPropertyDescription("Region of the bucket, for example eu-central-1. Always"
-                + " set it with WebIdentity and PodIdentity: it is also the region of the pods, so a change restarts them.")
+        @Size(min = 1, max = 100)
+        @JsonPropertyDescription(
+                "Region of the bucket, for example eu-central-1. Always"
+                        + " set it with WebIdentity and PodIdentity: it is also the region of the pods, so a change restarts them.")
         String region,
 
         @Size(min = 1, max = 1000)

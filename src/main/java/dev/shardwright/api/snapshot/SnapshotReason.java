@@ -614,7 +614,8 @@ public enum SnapshotReason implements Reason {
                     "Unknown",
                     "indices of the source are in Amazon's UltraWarm storage. The source accepts writes",
                     "move them to hot storage. Before the start, you can also exclude them in `indices`")),
-    StartingPolicies(Migration, "Unknown", "giving the indices on the target their lifecycle policies, after the switch"),
+    StartingPolicies(
+            Migration, "Unknown", "giving the indices on the target their lifecycle policies, after the switch"),
     StillWritable(
             Migration,
             "Unknown",

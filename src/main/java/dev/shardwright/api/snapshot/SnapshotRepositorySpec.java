@@ -197,19 +197,22 @@ public record SnapshotRepositorySpec(
                             + " account is needed and used.")
             String credentialsSecretName,
 
-            @JsonPropertyDescription("The nodes use an identity of Microsoft Entra, and no key. From Elasticsearch 8.16."
-                    + " Default: they use key or sas_token.")
+            @JsonPropertyDescription(
+                    "The nodes use an identity of Microsoft Entra, and no key. From Elasticsearch 8.16."
+                            + " Default: they use key or sas_token.")
             AzureIdentity identity) {}
 
     /** How nodes authenticate to Azure without a key. */
     @ValidationRule(
             value = "self.type == 'WorkloadIdentity' ? has(self.clientId) && has(self.tenantId)"
                     + " : !has(self.clientId) && !has(self.tenantId)",
-            message = "identity.clientId and identity.tenantId must be set with type WorkloadIdentity, and only with it")
+            message =
+                    "identity.clientId and identity.tenantId must be set with type WorkloadIdentity, and only with it")
     public record AzureIdentity(
             @Required
-            @JsonPropertyDescription("WorkloadIdentity: the token of the service account, exchanged for the identity in"
-                    + " clientId. ManagedIdentity: the identity of the host, or one that a podTemplate gives to the pods.")
+            @JsonPropertyDescription(
+                    "WorkloadIdentity: the token of the service account, exchanged for the identity in"
+                            + " clientId. ManagedIdentity: the identity of the host, or one that a podTemplate gives to the pods.")
             Type type,
 
             @Size(min = 1, max = 100)

@@ -22,7 +22,8 @@ public record VerificationResult(
         @JsonPropertyDescription("The first 20 indices that differ.")
         List<Mismatch> mismatches,
 
-        @JsonPropertyDescription("ConfigMap with all indices that differ or were not compared. Absent if both lists are complete.")
+        @JsonPropertyDescription(
+                "ConfigMap with all indices that differ or were not compared. Absent if both lists are complete.")
         String mismatchesConfigMap,
 
         @JsonPropertyDescription(

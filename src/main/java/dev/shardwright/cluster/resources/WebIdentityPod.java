@@ -30,7 +30,9 @@ public final class WebIdentityPod {
     static PodTemplateSpec leaveRoleToWebhook(PodTemplateSpec merged) {
         boolean mayHaveRole = hasVariable(merged, ROLE)
                 || ElasticsearchContainer.in(merged.getSpec()).stream()
-                        .anyMatch(c -> ProtectedPodFields.each(c.getEnvFrom()).findAny().isPresent());
+                        .anyMatch(c -> ProtectedPodFields.each(c.getEnvFrom())
+                                .findAny()
+                                .isPresent());
         if (!hasToken(merged) || mayHaveRole) {
             return merged;
         }

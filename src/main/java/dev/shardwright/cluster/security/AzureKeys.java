@@ -24,7 +24,8 @@ final class AzureKeys {
     /** Whether the client of an entry has its other kind of secret already. It can have only one. */
     static boolean conflicts(String entry, Set<String> entries) {
         Matcher parts = SECRET.matcher(entry);
-        return parts.matches() && entries.contains(parts.group(1) + (parts.group(2).equals("key") ? "sas_token" : "key"));
+        return parts.matches()
+                && entries.contains(parts.group(1) + (parts.group(2).equals("key") ? "sas_token" : "key"));
     }
 
     /**
@@ -37,7 +38,9 @@ final class AzureKeys {
     static Map<String, String> kept(
             ElasticCluster cluster, Set<String> inUse, Set<String> wanted, Map<String, String> stored) {
         Set<String> clients = new HashSet<>(inUse);
-        cluster.getSpec().nodePools().forEach(pool -> clients.addAll(AzureClients.of(cluster, pool).keySet()));
+        cluster.getSpec()
+                .nodePools()
+                .forEach(pool -> clients.addAll(AzureClients.of(cluster, pool).keySet()));
         List<String> prefixes = clients.stream()
                 .map(AzureClients::prefix)
                 .filter(prefix -> !wanted.contains(prefix + ACCOUNT))

@@ -60,13 +60,7 @@ public final class CredentialsManager {
         CertificateManager.Result certificates =
                 new CertificateManager(cluster, existing, userSecrets, checks, now).reconcile(loaded);
         SecureSettings secure = SecureSettings.merge(
-                cluster,
-                existing.apply(Names.secureSettings(name)),
-                userSecrets,
-                repositories,
-                running,
-                reload,
-                now);
+                cluster, existing.apply(Names.secureSettings(name)), userSecrets, repositories, running, reload, now);
         List<Problem> problems = new ArrayList<>(certificates.problems());
         problems.addAll(secure.problems());
         List<Problem> warnings = new ArrayList<>(certificates.warnings());

@@ -117,7 +117,8 @@ record SecureSettings(
         boolean none = stored.isEmpty() && merged.isEmpty();
         Optional<Map<String, String>> after = unchanged || none ? before : Optional.of(merged);
         if (problems.isEmpty()) {
-            problems.addAll(AzureKeys.missingAccounts(cluster, after.map(Map::keySet).orElse(Set.of())));
+            problems.addAll(
+                    AzureKeys.missingAccounts(cluster, after.map(Map::keySet).orElse(Set.of())));
         }
         Version last = Version.of(stored);
         boolean same = after.equals(before) && last.content() > 0;

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
@@ -8,6 +7,7 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.kubernetes.ApiErrors;
 import dev.shardwright.kubernetes.StatusApply;
 import dev.shardwright.kubernetes.StatusGate;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

@@ -65,8 +65,8 @@ public final class PodTemplateRule {
         if (TemplateOverlay.problem(podTemplate).isPresent()) {
             return Stream.empty();
         }
-        return Stream.ofNullable(
-                        TemplateOverlay.merge(new PodTemplateSpec(), podTemplate).getSpec())
+        return Stream.ofNullable(TemplateOverlay.merge(new PodTemplateSpec(), podTemplate)
+                        .getSpec())
                 .flatMap(pod -> Stream.ofNullable(pod.getContainers()).flatMap(List::stream))
                 .filter(container -> KibanaNames.CONTAINER.equals(container.getName()));
     }

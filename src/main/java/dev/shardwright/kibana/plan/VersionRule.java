@@ -52,12 +52,14 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> fi
                         KibanaReason.WaitingForCluster,
                         "the health of the cluster is red: Kibana starts when all primary shards are available");
             case Answers answers -> {
-                ElasticVersion target = wanted.version().orElse(answers.versions().last());
+                ElasticVersion target =
+                        wanted.version().orElse(answers.versions().last());
                 boolean isNew = running.isEmpty()
                         && saved.filter(known -> !known.exist()).isPresent();
                 yield misfit(target, answers, goal, isNew)
                         .map(why -> new VersionRule(running, Optional.of(why)))
-                        .orElseGet(() -> towards(target, wanted.ownImage(), answers.versions().first(), deployed, saved));
+                        .orElseGet(() -> towards(
+                                target, wanted.ownImage(), answers.versions().first(), deployed, saved));
             }
         };
     }

@@ -268,7 +268,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         references.clusterUuid(run.resource()).ifPresent(uuid -> marks.put(SnapshotMetadata.CLUSTER, uuid));
         Optional.ofNullable(counts.countedAt()).ifPresent(at -> marks.put(SnapshotMetadata.COUNTED, at));
         Optional.ofNullable(counts.streams())
-                .flatMap(streams -> MemberNames.exceptions(streams, counts.indices().keySet()))
+                .flatMap(streams ->
+                        MemberNames.exceptions(streams, counts.indices().keySet()))
                 .ifPresent(text -> marks.put(SnapshotMetadata.MEMBERS, text));
         return new NewSnapshot(
                 counts.names(),

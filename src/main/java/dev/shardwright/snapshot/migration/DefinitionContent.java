@@ -79,7 +79,9 @@ final class DefinitionContent {
 
     /** The processors of a pipeline, or those inside a processor. */
     private static void addProcessors(JsonNode parent, List<Definition> found) {
-        Stream.of(parent.path("processors").valueStream(), parent.path("on_failure").valueStream(),
+        Stream.of(
+                        parent.path("processors").valueStream(),
+                        parent.path("on_failure").valueStream(),
                         Stream.of(parent.path("processor")))
                 .flatMap(processors -> processors)
                 .flatMap(JsonNode::propertyStream)

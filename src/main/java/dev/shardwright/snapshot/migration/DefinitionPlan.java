@@ -70,10 +70,9 @@ final class DefinitionPlan {
     void addTemplatesFor(List<String> names) {
         for (String name : names) {
             Optional<String> template = TemplateRule.indexTemplate(all(source, Kind.IndexTemplate), name);
-            template.ifPresentOrElse(
-                    found -> add(Kind.IndexTemplate.named(found)),
-                    () -> TemplateRule.matching(all(source, Kind.LegacyTemplate), name)
-                            .forEach(legacy -> add(Kind.LegacyTemplate.named(legacy))));
+            template.ifPresentOrElse(found -> add(Kind.IndexTemplate.named(found)), () -> TemplateRule.matching(
+                            all(source, Kind.LegacyTemplate), name)
+                    .forEach(legacy -> add(Kind.LegacyTemplate.named(legacy))));
         }
         Map<String, JsonNode> after = templatesAfter(Kind.IndexTemplate);
         for (String name : names) {
@@ -93,8 +92,10 @@ final class DefinitionPlan {
 
     /** After a rollover, the next index has a name like the new one. A template must match this name. */
     void addRenamedSeries(String name, String newName) {
-        if (TemplateRule.indexTemplate(templatesAfter(Kind.IndexTemplate), newName).isPresent()
-                || !TemplateRule.matching(templatesAfter(Kind.LegacyTemplate), newName).isEmpty()) {
+        if (TemplateRule.indexTemplate(templatesAfter(Kind.IndexTemplate), newName)
+                        .isPresent()
+                || !TemplateRule.matching(templatesAfter(Kind.LegacyTemplate), newName)
+                        .isEmpty()) {
             return;
         }
         TemplateRule.indexTemplate(all(source, Kind.IndexTemplate), name)

@@ -64,7 +64,8 @@ record MigrationMark(
     static Optional<MigrationMark> read(Migration migration, TargetCluster cluster) {
         return Optional.ofNullable(new Marks(cluster).all().get(name(migration)))
                 .map(text -> PackedJson.unpack(text, MigrationMark.class)
-                        .orElse(new MigrationMark(State.Switching, "an unknown time", null, List.of(), null, List.of())));
+                        .orElse(new MigrationMark(
+                                State.Switching, "an unknown time", null, List.of(), null, List.of())));
     }
 
     void write(Migration migration, TargetCluster cluster) {

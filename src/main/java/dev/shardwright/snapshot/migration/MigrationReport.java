@@ -180,7 +180,8 @@ final class MigrationReport {
     }
 
     MigrationStatus switched() {
-        MigrationStatusBuilder ended = next().phase(Phase.Switched).finishedAt(text()).pendingPolicies(List.of());
+        MigrationStatusBuilder ended =
+                next().phase(Phase.Switched).finishedAt(text()).pendingPolicies(List.of());
         return succeeded(
                 ended,
                 "True",
@@ -202,7 +203,8 @@ final class MigrationReport {
 
     /** All changes were set back. */
     MigrationStatus rolledBack() {
-        return stillFailed(next().phase(Phase.Ended).finishedAt(text()).switchedAt(null).pendingPolicies(List.of()));
+        return stillFailed(
+                next().phase(Phase.Ended).finishedAt(text()).switchedAt(null).pendingPolicies(List.of()));
     }
 
     // ---- a Migration that was created again
@@ -221,10 +223,7 @@ final class MigrationReport {
             return at(done, Phase.StartingPolicies);
         }
         return succeeded(
-                done.phase(isSwitched ? Phase.Switched : Phase.Ended).finishedAt(mark.at()),
-                "True",
-                reason,
-                message);
+                done.phase(isSwitched ? Phase.Switched : Phase.Ended).finishedAt(mark.at()), "True", reason, message);
     }
 
     /** The earlier resource has blocked writes and has not switched the application. They are being allowed again. */

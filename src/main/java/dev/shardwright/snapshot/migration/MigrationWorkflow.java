@@ -379,9 +379,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             return;
         }
         List<PendingPolicy> policies = policies().pending(source);
-        next(copies().changedIndex()
-                .map(report()::copyingAgain)
-                .orElseGet(() -> report().switching(restore, policies)));
+        next(copies().changedIndex().map(report()::copyingAgain).orElseGet(() -> report().switching(
+                        restore, policies)));
     }
 
     /** The source accepts writes again, and the Migration waits. */
@@ -423,7 +422,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     /** An earlier version of the operator has reached the switch without a check of the target. */
     private void prepareLate() {
         SourceIndices source = source();
-        run.write(status().toBuilder().pendingPolicies(policies().pending(source)).build());
+        run.write(
+                status().toBuilder().pendingPolicies(policies().pending(source)).build());
         target().prepare(source).ifPresent(why -> {
             throw new FailedException(SnapshotReason.TargetNotPrepared, why);
         });

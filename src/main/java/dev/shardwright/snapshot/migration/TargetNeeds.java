@@ -52,7 +52,9 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                     .flatMap(index -> index.policy().stream())
                     .forEach(policy -> plan.add(Kind.IsmPolicy.named(policy)));
         }
-        exceptions(spec).include().forEach(text -> plan.include(Definition.parse(text).orElseThrow()));
+        exceptions(spec)
+                .include()
+                .forEach(text -> plan.include(Definition.parse(text).orElseThrow()));
         addTemplates(plan);
         return plan;
     }
@@ -72,7 +74,8 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                 .toList());
         if (spec.cutover() != null && spec.rename() != null) {
             source.details().stream()
-                    .filter(index -> index.settings().keySet().stream().anyMatch(key -> key.endsWith(".rollover_alias")))
+                    .filter(index ->
+                            index.settings().keySet().stream().anyMatch(key -> key.endsWith(".rollover_alias")))
                     .forEach(index -> plan.addRenamedSeries(index.name(), renamed.of(index.name())));
         }
     }
@@ -110,11 +113,13 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
         IgnoredSettings ignored = IgnoredSettings.of(spec);
         Map<String, Map<String, String>> all = new TreeMap<>();
         source.details().forEach(index -> all.put(index.name(), new TreeMap<>(index.settings())));
-        plan.missing().forEach((definition, content) -> all.put(
-                definition.toString(),
-                DefinitionContent.settings(definition.kind(), content)
-                        .propertyStream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText("")))));
+        plan.missing()
+                .forEach((definition, content) -> all.put(
+                        definition.toString(),
+                        DefinitionContent.settings(definition.kind(), content)
+                                .propertyStream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey, e -> e.getValue().asText("")))));
         all.replaceAll((name, settings) -> {
             Map<String, String> filters = new TreeMap<>();
             settings.forEach((key, value) -> {

@@ -116,7 +116,8 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         for (IndexDetails index : all.readable()) {
             Optional<String> policy = wanted.getOrDefault(index.name(), Optional.empty());
             if (wanted.containsKey(index.name())
-                    && policy.isPresent() == index.settings().getOrDefault(POLICY, "").isBlank()
+                    && policy.isPresent()
+                            == index.settings().getOrDefault(POLICY, "").isBlank()
                     && clusters.target().ask(api -> api.putSettings(index.name(), Map.of(POLICY, policy)))
                             instanceof Outcome.Refused<Done>(var why)) {
                 failed.put(index.name(), ErrorText.of(why));

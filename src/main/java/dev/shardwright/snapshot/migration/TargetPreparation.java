@@ -101,8 +101,8 @@ record TargetPreparation(
         }
         names.forEach(copied::remove);
         for (Map.Entry<Definition, JsonNode> next : missing.entrySet()) {
-            Outcome<Done> outcome =
-                    clusters.target().ask(api -> DefinitionApi.of(api).createDefinition(next.getKey(), next.getValue()));
+            Outcome<Done> outcome = clusters.target()
+                    .ask(api -> DefinitionApi.of(api).createDefinition(next.getKey(), next.getValue()));
             if (outcome instanceof Outcome.Refused<Done>(var why)) {
                 return Optional.of(unresolved(
                         copied,
@@ -120,7 +120,8 @@ record TargetPreparation(
 
     /** Records the problems, and returns their message. */
     private String unresolved(Collection<String> copied, Map<Definition, String> problems, List<String> ofNodes) {
-        List<String> names = problems.keySet().stream().map(Definition::toString).toList();
+        List<String> names =
+                problems.keySet().stream().map(Definition::toString).toList();
         write(false, copied, names);
         List<String> parts = new ArrayList<>(ofNodes);
         problems.entrySet().stream()

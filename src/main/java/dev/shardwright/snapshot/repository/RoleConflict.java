@@ -33,7 +33,8 @@ final class RoleConflict {
                 .filter(taken -> !taken.equals(wanted))
                 .map(taken -> "azure.identity: the pods of " + RepositoryReport.cluster(mine) + " have the clientId "
                         + taken.clientId() + " of the tenant " + taken.tenantId()
-                        + " because of the older SnapshotRepository " + first.getMetadata().getName()
+                        + " because of the older SnapshotRepository "
+                        + first.getMetadata().getName()
                         + ": all repositories of a cluster use the same identity. To fix: allow that identity to use"
                         + " this container too and set azure.identity to it; or use a key");
     }

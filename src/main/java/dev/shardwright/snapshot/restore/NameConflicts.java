@@ -84,8 +84,10 @@ final class NameConflicts {
                 .sorted()
                 .toList();
         if (policy == Conflict.Fail && !closed.isEmpty()) {
-            add("these closed indices would be overwritten if they belong to a data stream in the snapshot, which is not"
-                    + " known: " + ShortList.of(closed) + ". Open them, or restore under other names (spec.rename)");
+            add(
+                    "these closed indices would be overwritten if they belong to a data stream in the snapshot, which is not"
+                            + " known: " + ShortList.of(closed)
+                            + ". Open them, or restore under other names (spec.rename)");
         }
     }
 

@@ -73,15 +73,16 @@ final class PreflightCheck {
         if (spec.includeGlobalState() && place.clusterRef() != null) {
             GlobalStateReadiness.obstacle(place.clusterRef().name(), pods.get()).ifPresent(check.obstacles::add);
         }
-        return facts.snapshot().map(snapshot -> check.checkSnapshot(snapshot, repositories)).orElseGet(check::missing);
+        return facts.snapshot()
+                .map(snapshot -> check.checkSnapshot(snapshot, repositories))
+                .orElseGet(check::missing);
     }
 
     private Result missing() {
         add(
                 SnapshotReason.SnapshotMissing,
                 "the repository does not contain snapshot " + place.snapshot() + ": choose another one");
-        return result(
-                RestoreTargets.NONE, Map.of(), List.of(), Optional.empty(), List.of());
+        return result(RestoreTargets.NONE, Map.of(), List.of(), Optional.empty(), List.of());
     }
 
     private Result checkSnapshot(SnapshotInfo snapshot, MountCheck.Repositories repositories) {

@@ -203,7 +203,8 @@ final class RestoreReport {
                     ended,
                     "True",
                     SnapshotReason.NotVerified,
-                    "restored. The documents were not compared, because spec.verification is None" + remarks(record, expected));
+                    "restored. The documents were not compared, because spec.verification is None"
+                            + remarks(record, expected));
         }
         VerificationResult result = before.verification();
         if (result == null || result.differing() != 0) {

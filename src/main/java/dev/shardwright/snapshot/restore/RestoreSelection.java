@@ -76,7 +76,8 @@ final class RestoreSelection {
         boolean isSystem = !snapshot.featureStates().isEmpty()
                 && (Features.isSystemStream(stream)
                         || (stream.startsWith(".") && members.wasNotListed(stream))
-                        || facts.streams().stream().anyMatch(s -> s.system() && s.name().equals(stream)));
+                        || facts.streams().stream()
+                                .anyMatch(s -> s.system() && s.name().equals(stream)));
         if (isSystem) {
             skipped.put(stream, Features.SYSTEM_STREAM);
         } else {
@@ -170,7 +171,8 @@ final class RestoreSelection {
         return spec.indices().isEmpty()
                 && !snapshot.featureStates().isEmpty()
                 && name.startsWith(".")
-                && counts.filter(c -> !c.indices().containsKey(name) && !c.names().contains(name))
+                && counts.filter(c ->
+                                !c.indices().containsKey(name) && !c.names().contains(name))
                         .isPresent();
     }
 

@@ -32,7 +32,6 @@ import java.util.regex.Pattern;
 record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord record, Consumer<RestoreRecord> save) {
     private static final Pattern SYSTEM_STREAM = Pattern.compile("requested system data stream \\[([^]]+)]");
 
-
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
     private static final Set<String> TEMPORARY = Set.of(
             "concurrent_snapshot_execution_exception",
@@ -174,7 +173,8 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
                     stream + ": " + Features.SYSTEM_STREAM + ". Name the feature in spec.featureStates");
         }
         Map<String, String> targets = new TreeMap<>(record.targets());
-        targets.keySet().removeIf(index -> MemberNames.stream(index, List.of(stream)).isPresent());
+        targets.keySet()
+                .removeIf(index -> MemberNames.stream(index, List.of(stream)).isPresent());
         Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
         skipped.put(stream, Features.SYSTEM_STREAM);
         return record.withIndices(names, targets, record.missing())

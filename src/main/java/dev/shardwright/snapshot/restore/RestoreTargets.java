@@ -25,7 +25,11 @@ import java.util.stream.Stream;
  * @param coverage what is restored in addition, and what is left out
  */
 record RestoreTargets(
-        List<String> names, Map<String, String> targets, List<String> streams, Set<String> possible, Coverage coverage) {
+        List<String> names,
+        Map<String, String> targets,
+        List<String> streams,
+        Set<String> possible,
+        Coverage coverage) {
     static final RestoreTargets NONE = new RestoreTargets(List.of(), Map.of(), List.of(), Set.of(), Coverage.PLAIN);
 
     /**
@@ -42,7 +46,8 @@ record RestoreTargets(
             List<Obstacle> obstacles) {
         RestoreSelection selection = new RestoreSelection(spec, snapshot, counts, facts);
         Coverage coverage = selection.coverage();
-        List<String> missing = new Expressions(spec.indices()).plainNames()
+        List<String> missing = new Expressions(spec.indices())
+                .plainNames()
                 .filter(n -> !snapshot.indices().contains(n)
                         && !snapshot.dataStreams().contains(n))
                 .toList();

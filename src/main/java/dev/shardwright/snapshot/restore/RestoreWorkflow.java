@@ -141,7 +141,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
     private Place chosen(Place place) {
         return place.snapshot().equals(LatestSnapshot.WANTED)
-                ? place.with(LatestSnapshot.of(cluster(place).require(api -> api.snapshots(place.repository())), spec()))
+                ? place.with(
+                        LatestSnapshot.of(cluster(place).require(api -> api.snapshots(place.repository())), spec()))
                 : place;
     }
 

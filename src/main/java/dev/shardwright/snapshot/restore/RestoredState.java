@@ -53,7 +53,8 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
         }
         throw new FailedException(
                 SnapshotReason.IndexOriginUnknown,
-                "system index " + replaced.getFirst() + " is new since the check, but Elasticsearch does not say whether"
+                "system index " + replaced.getFirst()
+                        + " is new since the check, but Elasticsearch does not say whether"
                         + " it comes from this snapshot. The restore is not repeated: check the feature, and create a"
                         + " new Restore if it has not been restored");
     }

@@ -46,10 +46,10 @@ final class StreamMembers {
         Optional<String> stream =
                 recorded.isPresent() ? recorded.map(all -> all.get(index)) : MemberNames.stream(index, streams);
         return stream.map(List::of)
-                .orElseGet(() -> listing.filter(c -> c.indices().containsKey(index))
-                                .isPresent()
-                        ? streams.stream().filter(requested::contains).toList()
-                        : List.of());
+                .orElseGet(() ->
+                        listing.filter(c -> c.indices().containsKey(index)).isPresent()
+                                ? streams.stream().filter(requested::contains).toList()
+                                : List.of());
     }
 
     /** The data stream of an index that may be a member, or a copy of one. */

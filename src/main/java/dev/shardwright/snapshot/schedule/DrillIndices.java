@@ -102,8 +102,7 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
         List<DataStreamInfo> whole = streams.stream()
                 .filter(s -> isDeletable(s.name()) && ours.containsAll(s.all()))
                 .toList();
-        Set<String> inStreams =
-                streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
+        Set<String> inStreams = streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         List<String> alone = ours.stream()
                 .filter(name -> !inStreams.contains(name) && isDeletable(name))
                 .sorted()
@@ -137,8 +136,7 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
     }
 
     private static boolean isIn(String stream, String index, List<DataStreamInfo> streams) {
-        return streams.stream()
-                .anyMatch(s -> s.name().equals(stream) && s.all().contains(index));
+        return streams.stream().anyMatch(s -> s.name().equals(stream) && s.all().contains(index));
     }
 
     /**
@@ -146,8 +144,7 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
      * prefix is renamed.
      */
     private boolean isRenamed(String name, String original) {
-        return name.equals(prefix + original)
-                || name.equals(marker(original) + prefix + bare(original));
+        return name.equals(prefix + original) || name.equals(marker(original) + prefix + bare(original));
     }
 
     private static String marker(String name) {

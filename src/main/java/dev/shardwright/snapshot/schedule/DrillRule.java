@@ -29,7 +29,8 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 .orElse(before);
         Optional<TemporaryCluster.Unprepared> late =
                 TemporaryCluster.unprepared(view).filter(waiting -> !now.isBefore(waiting.until()));
-        RecordedTimes times = late.map(l -> handled.skipped(l.drill().name(), l.drill().due(), l.why()))
+        RecordedTimes times = late.map(
+                        l -> handled.skipped(l.drill().name(), l.drill().due(), l.why()))
                 .orElse(handled);
         TemporaryCluster cluster = TemporaryCluster.of(view);
         Optional<Change> cleanup = cleanup(view);

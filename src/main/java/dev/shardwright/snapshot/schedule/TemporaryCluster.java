@@ -79,8 +79,10 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
     record Unprepared(DrillRun drill, Instant until, String why) {}
 
     static Optional<Unprepared> unprepared(ScheduleView view) {
-        Optional<SnapshotRepository> repository = repository(view).filter(r -> DrillRun.isCreatedBy(view.schedule(), r));
-        Optional<Instant> created = repository.flatMap(r -> Timestamps.parse(r.getMetadata().getCreationTimestamp()));
+        Optional<SnapshotRepository> repository =
+                repository(view).filter(r -> DrillRun.isCreatedBy(view.schedule(), r));
+        Optional<Instant> created =
+                repository.flatMap(r -> Timestamps.parse(r.getMetadata().getCreationTimestamp()));
         Optional<String> blocker = repository.flatMap(RepositoryReadiness::blocker);
         if (created.isEmpty() || blocker.isEmpty()) {
             return Optional.empty();

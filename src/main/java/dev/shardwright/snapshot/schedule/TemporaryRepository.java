@@ -33,7 +33,8 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
         return new TemporaryRepository(
                 model,
                 view.all().repositories().stream()
-                        .filter(r -> model.getSpec().clusterRef().equals(r.getSpec().clusterRef()))
+                        .filter(r ->
+                                model.getSpec().clusterRef().equals(r.getSpec().clusterRef()))
                         .toList(),
                 view.cluster().orElseThrow().getSpec().version());
     }
@@ -45,7 +46,8 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
     SnapshotRepositorySpec spec(String cluster) {
         NodeIdentities pods = NodeIdentities.of(repositories, new IdentitySupport(version, false));
         SnapshotRepositorySpec spec = model.getSpec();
-        String client = client(model).filter(name -> name.length() <= LONGEST_CLIENT).orElse(null);
+        String client =
+                client(model).filter(name -> name.length() <= LONGEST_CLIENT).orElse(null);
         return new SnapshotRepositorySpec(
                 new ClusterRef(cluster),
                 null,

@@ -20,7 +20,12 @@ import java.util.TreeMap;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Counts(
-        String snapshot, List<String> names, Map<String, IndexCount> indices, String countedAt, List<String> plugins, Map<String, List<String>> streams) {
+        String snapshot,
+        List<String> names,
+        Map<String, IndexCount> indices,
+        String countedAt,
+        List<String> plugins,
+        Map<String, List<String>> streams) {
     public Counts {
         names = List.copyOf(names);
         indices = Collections.unmodifiableMap(new TreeMap<>(indices));
@@ -30,7 +35,11 @@ public record Counts(
 
     /** Counts without data streams. */
     public Counts(
-            String snapshot, List<String> names, Map<String, IndexCount> indices, String countedAt, List<String> plugins) {
+            String snapshot,
+            List<String> names,
+            Map<String, IndexCount> indices,
+            String countedAt,
+            List<String> plugins) {
         this(snapshot, names, indices, countedAt, plugins, null);
     }
 

@@ -20,7 +20,12 @@ import java.util.TreeMap;
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record IndexOrigin(
-        int created, String policy, Map<String, Boolean> aliases, Map<String, String> allocation, Boolean readOnly, Mount mount) {
+        int created,
+        String policy,
+        Map<String, Boolean> aliases,
+        Map<String, String> allocation,
+        Boolean readOnly,
+        Mount mount) {
     private static final String POLICY = "index.lifecycle.name";
     private static final String BLOCK = "index.blocks.write";
     private static final String ALLOCATION = "index.routing.allocation.";
@@ -33,7 +38,11 @@ public record IndexOrigin(
 
     /** The origin of an index that is not mounted. */
     public IndexOrigin(
-            int created, String policy, Map<String, Boolean> aliases, Map<String, String> allocation, Boolean readOnly) {
+            int created,
+            String policy,
+            Map<String, Boolean> aliases,
+            Map<String, String> allocation,
+            Boolean readOnly) {
         this(created, policy, aliases, allocation, readOnly, null);
     }
 

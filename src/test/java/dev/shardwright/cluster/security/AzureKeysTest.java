@@ -54,7 +54,8 @@ class AzureKeysTest {
             strings = {
                 "config: {azure.client.r.max_connections: 5, gcs.client.r.endpoint: a, s3.client.r.endpoint: a}",
                 CONFIG + "podTemplate: {spec: {containers: [{name: elasticsearch, image: with-keystore}]}}",
-                CONFIG + "podTemplate: {spec: {initContainers: [{name: keys, volumeMounts: [{name: config, mountPath: /c}]}]}}"
+                CONFIG
+                        + "podTemplate: {spec: {initContainers: [{name: keys, volumeMounts: [{name: config, mountPath: /c}]}]}}"
             })
     void specThatMayStartWithoutARepositoryIsAccepted(String fields) {
         store.cluster = Fixtures.clusterOfPool(fields);

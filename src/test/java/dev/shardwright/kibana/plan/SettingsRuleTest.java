@@ -77,10 +77,12 @@ class SettingsRuleTest {
 
     @Test
     void oneMessageHasAllRemovedSettings() {
-        List<String> names = SettingsRule.names(Map.of("csp", Map.of("rules", List.of("a", "b")), "vega.enabled", true));
+        List<String> names =
+                SettingsRule.names(Map.of("csp", Map.of("rules", List.of("a", "b")), "vega.enabled", true));
         assertThat(SettingsRule.problemOfUpgrade("spec.config", names, version("7.17.29"), version("8.19.21")))
-                .hasValueSatisfying(flaw ->
-                        assertThat(flaw.message()).containsOnlyOnce("`csp.rules`").contains("use vis_type_vega"));
+                .hasValueSatisfying(flaw -> assertThat(flaw.message())
+                        .containsOnlyOnce("`csp.rules`")
+                        .contains("use vis_type_vega"));
     }
 
     @ParameterizedTest

@@ -29,7 +29,8 @@ class UpgradeStepsTest {
             .toList();
 
     /** Elastic's upgrade paths between major versions. Within one, each later version is supported. */
-    private static final String SUPPORTED = "7\\.17\\.\\d+ 8\\..*|8\\.18\\.\\d+ 9\\.0\\..*|8\\.19\\.\\d+ 9\\.[1-9]\\..*";
+    private static final String SUPPORTED =
+            "7\\.17\\.\\d+ 8\\..*|8\\.18\\.\\d+ 9\\.0\\..*|8\\.19\\.\\d+ 9\\.[1-9]\\..*";
 
     /** The versions of Kibana that start with a cluster of the next major version. */
     private static final String ACCEPTED = "7\\.17\\.\\d+ 8\\..*|8\\.18\\.\\d+ 9\\..*|8\\.19\\.\\d+ 9\\.[1-9]\\..*";
@@ -41,12 +42,14 @@ class UpgradeStepsTest {
             for (ElasticVersion to : ALL) {
                 ElasticVersion cluster = isPinned ? ALL.getLast() : to;
                 List<ElasticVersion> path = new ArrayList<>(List.of(from));
-                VersionRule last = follow(
-                        path, new Wanted(Optional.of(to).filter(v -> isPinned), false), cluster, hasDeployment);
+                VersionRule last =
+                        follow(path, new Wanted(Optional.of(to).filter(v -> isPinned), false), cluster, hasDeployment);
                 String what = from + " to " + to + " with " + cluster + ": " + path + " " + last;
 
                 for (int i = 1; i < path.size(); i++) {
-                    assertThat(isSupported(path.get(i - 1), path.get(i))).as(what).isTrue();
+                    assertThat(isSupported(path.get(i - 1), path.get(i)))
+                            .as(what)
+                            .isTrue();
                     assertThat(starts(path.get(i), cluster)).as(what).isTrue();
                 }
                 boolean isPossible = from.compareTo(to) <= 0
@@ -66,7 +69,8 @@ class UpgradeStepsTest {
         DeployedVersion deployed = hasDeployment
                 ? new DeployedVersion(Optional.of(path.getLast()), Pods.Ready)
                 : new DeployedVersion(Optional.empty(), Pods.Pending);
-        VersionRule rule = decide(wanted, cluster, deployed, saved(path.getLast().toString()));
+        VersionRule rule =
+                decide(wanted, cluster, deployed, saved(path.getLast().toString()));
         if (rule.version().filter(next -> !next.equals(path.getLast())).isEmpty()) {
             return rule;
         }

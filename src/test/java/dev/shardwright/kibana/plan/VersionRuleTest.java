@@ -54,16 +54,14 @@ class VersionRuleTest {
     @Test
     void doesNotStartWithoutAnAnswer() {
         Finding why = new Finding(KibanaReason.WaitingForCluster, "ElasticCluster es has not formed yet");
-        assertThat(decide(
-                        version("8.19.21"), new ClusterState.Unknown(why), Optional.empty(), Optional.empty()))
+        assertThat(decide(version("8.19.21"), new ClusterState.Unknown(why), Optional.empty(), Optional.empty()))
                 .isEqualTo(new VersionRule(Optional.empty(), Optional.of(why)));
     }
 
     @Test
     void unavailableClusterChangesNothing() {
         Finding why = new Finding(KibanaReason.ElasticsearchUnavailable, "Elasticsearch does not answer");
-        assertThat(decide(
-                        version("9.5.0"), new ClusterState.Unknown(why), version("8.19.21"), Optional.empty()))
+        assertThat(decide(version("9.5.0"), new ClusterState.Unknown(why), version("8.19.21"), Optional.empty()))
                 .isEqualTo(new VersionRule(version("8.19.21"), Optional.empty()));
     }
 

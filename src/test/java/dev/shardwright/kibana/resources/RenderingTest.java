@@ -106,7 +106,8 @@ class RenderingTest {
     /** @param ready the configurations of the pods that are ready */
     private Secret config(Rendering rendering, Optional<Secret> before, Rendering... ready) {
         Rollout rollout = new Rollout(Stream.of(ready)
-                .map(r -> new PodState(r.version(), r.revision(), true, true, false, Optional.empty(), Optional.empty(), ""))
+                .map(r -> new PodState(
+                        r.version(), r.revision(), true, true, false, Optional.empty(), Optional.empty(), ""))
                 .toList());
         return rendering.config(inputs().kibana(), before, rollout);
     }

@@ -30,8 +30,8 @@ record Application(FakeElasticsearch cluster, FakeDefinitions definitions) {
 
     /** The application on the cluster to which its Service leads; without a Service, on the target. */
     static Application in(MigrationWorld world) {
-        boolean usesSource =
-                new TrafficSwitch(world.resource).pointsTo(world.resource.getSpec().source(), world.service);
+        boolean usesSource = new TrafficSwitch(world.resource)
+                .pointsTo(world.resource.getSpec().source(), world.service);
         return usesSource
                 ? new Application(world.source, world.sourceDefinitions)
                 : new Application(world.target, world.targetDefinitions);
@@ -67,7 +67,8 @@ record Application(FakeElasticsearch cluster, FakeDefinitions definitions) {
     FakeIndex next(String name) {
         Map<String, String> settings = new TreeMap<>();
         matching(Kind.IndexTemplate, name)
-                .max(Comparator.comparingInt(template -> template.path("priority").asInt()))
+                .max(Comparator.comparingInt(
+                        template -> template.path("priority").asInt()))
                 .map(template -> Stream.concat(
                                 template.path("composed_of")
                                         .valueStream()
@@ -77,7 +78,8 @@ record Application(FakeElasticsearch cluster, FakeDefinitions definitions) {
                         .map(part -> part.path("template")))
                 .orElseGet(() -> matching(Kind.LegacyTemplate, name))
                 .flatMap(part -> part.path("settings").propertyStream())
-                .forEach(setting -> settings.put(setting.getKey(), setting.getValue().asText()));
+                .forEach(setting ->
+                        settings.put(setting.getKey(), setting.getValue().asText()));
         return new FakeIndex(name, name, 1, settings);
     }
 

@@ -23,7 +23,11 @@ class MigrationDefinitionsTest {
     private static final String PROCEED = "cutover: {move: Proceed, service: {name: search}}";
     private static final Duration LONG = Duration.ofMinutes(30);
     private static final List<String> OF_APPLICATION = List.of(
-            "Pipeline/inner", "Pipeline/enrich", "LifecyclePolicy/month", "ComponentTemplate/base", "IndexTemplate/app");
+            "Pipeline/inner",
+            "Pipeline/enrich",
+            "LifecyclePolicy/month",
+            "ComponentTemplate/base",
+            "IndexTemplate/app");
 
     private final ControlledMigration migration = new ControlledMigration(PROCEED);
     private final FakeDefinitions source = migration.sourceDefinitions;
@@ -106,7 +110,9 @@ class MigrationDefinitionsTest {
                 .put("IndexTemplate/metrics", "{index_patterns: [metrics], data_stream: {}}")
                 .put("LegacyTemplate/dotted", "{index_patterns: ['.*']}");
         assertThat(copy.run(LONG).result()).isEqualTo("True Verified");
-        assertThat(copy.targetDefinitions.created).contains("IndexTemplate/metrics").doesNotContain("LegacyTemplate/dotted");
+        assertThat(copy.targetDefinitions.created)
+                .contains("IndexTemplate/metrics")
+                .doesNotContain("LegacyTemplate/dotted");
     }
 
     @ParameterizedTest
@@ -217,7 +223,8 @@ class MigrationDefinitionsTest {
     void aComponentThatTheSourceDoesNotShowMustBeOnTheTarget() {
         source.unsupported.add(Kind.ComponentTemplate);
         assertWaits("TargetNotPrepared", "ComponentTemplate/base cannot be read on the source");
-        target.put("ComponentTemplate/base", source.get("ComponentTemplate/base").toString());
+        target.put(
+                "ComponentTemplate/base", source.get("ComponentTemplate/base").toString());
         assertSwitches();
     }
 

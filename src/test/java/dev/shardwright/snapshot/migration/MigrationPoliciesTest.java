@@ -44,7 +44,9 @@ class MigrationPoliciesTest {
     @Test
     void withoutACutoverThePolicyIsCreatedAfterTheCount() {
         ControlledMigration copy = new ControlledMigration().clientFor(Phase.Restoring);
-        assertThat(copy.targetDefinitions.created).contains("IndexTemplate/app").doesNotContain("LifecyclePolicy/month");
+        assertThat(copy.targetDefinitions.created)
+                .contains("IndexTemplate/app")
+                .doesNotContain("LifecyclePolicy/month");
         assertThat(copy.run(LONG).result()).isEqualTo("True Verified");
         Application.in(copy).assertWorks("logs");
     }
@@ -184,7 +186,10 @@ class MigrationPoliciesTest {
         assertThat(migration.blocked()).containsExactly("logs", "orders");
 
         ControlledMigration silent = new ControlledMigration(PROCEED);
-        silent.clientFor(Phase.StartingPolicies).setUnreachable(true).markDeleted().run(LONG);
+        silent.clientFor(Phase.StartingPolicies)
+                .setUnreachable(true)
+                .markDeleted()
+                .run(LONG);
         assertThat(silent.events).anyMatch(event -> event.contains("index.lifecycle.name to: month (logs, orders)"));
     }
 }

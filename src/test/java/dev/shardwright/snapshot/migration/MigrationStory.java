@@ -41,7 +41,8 @@ final class MigrationStory extends MigrationWorld {
     /** How long the operator may rely on an answer, plus a few seconds to act on it. */
     private static final Duration ANSWER_VALIDITY = Duration.ofMinutes(5).plusSeconds(5);
 
-    private static final Set<Phase> SWITCH_PHASES = EnumSet.of(Phase.Switching, Phase.StartingPolicies, Phase.Switched, Phase.RollingBack);
+    private static final Set<Phase> SWITCH_PHASES =
+            EnumSet.of(Phase.Switching, Phase.StartingPolicies, Phase.Switched, Phase.RollingBack);
 
     private final List<String> violations = new ArrayList<>();
     private boolean gone;

@@ -148,10 +148,9 @@ final class SimulatedChildren {
     /** Amazon refuses a snapshot that has a warm index and another one. */
     private boolean mixesWarmIndices() {
         return world.source.indices.size() > 1
-                && world.source.indices.values().stream()
-                        .anyMatch(index -> index.settings
-                                .getOrDefault("index.migration.state", "")
-                                .contains("WARM"));
+                && world.source.indices.values().stream().anyMatch(index -> index.settings
+                        .getOrDefault("index.migration.state", "")
+                        .contains("WARM"));
     }
 
     private static IndexCount withOrigin(IndexCount count, FakeIndex index) {

@@ -34,7 +34,13 @@ class PreflightCheckTest {
     }
 
     private static PreflightCheck.Result check(Restore restore, RestoreFacts facts, Optional<Counts> counts) {
-        return PreflightCheck.of(restore.getSpec(), RestoreFixtures.PLACE, facts, counts, List::of, MountCheck.Repositories.of(RestoreFixtures.targetCluster(new CheckedCluster())));
+        return PreflightCheck.of(
+                restore.getSpec(),
+                RestoreFixtures.PLACE,
+                facts,
+                counts,
+                List::of,
+                MountCheck.Repositories.of(RestoreFixtures.targetCluster(new CheckedCluster())));
     }
 
     private static RestoreFacts withCapacity(RestoreFacts facts, ClusterCapacity capacity) {

@@ -89,7 +89,9 @@ class RestoreMountedTest {
         RestoreWorld world = world("mountedIndices: Skip");
         license(world, "basic");
 
-        assertThat(world.endsWith("Verified")).startsWith("2 documents in 1 indices").contains("Not restored: ", MOUNTED);
+        assertThat(world.endsWith("Verified"))
+                .startsWith("2 documents in 1 indices")
+                .contains("Not restored: ", MOUNTED);
         assertThat(world.cluster.indices).containsOnlyKeys(".ds-events-000002");
     }
 }

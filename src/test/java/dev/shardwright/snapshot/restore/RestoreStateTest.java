@@ -101,7 +101,9 @@ class RestoreStateTest {
                 world.restore();
 
                 world.endsWith("StateRestored");
-                assertThat(world.cluster.changes).as("%s at %d", outcome, request).containsExactly("restores s");
+                assertThat(world.cluster.changes)
+                        .as("%s at %d", outcome, request)
+                        .containsExactly("restores s");
             }
         }
     }

@@ -352,7 +352,8 @@ final class RestoreStory extends RestoreWorld {
 
     private void interfere() {
         interfered = true;
-        List<FakeIndex> all = cluster.indices.values().stream().filter(i -> !i.system).toList();
+        List<FakeIndex> all =
+                cluster.indices.values().stream().filter(i -> !i.system).toList();
         FakeIndex index = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
         int what = random.nextInt(11);
         trace("another client: " + what + " " + (index == null ? "" : index.name));
@@ -420,7 +421,9 @@ final class RestoreStory extends RestoreWorld {
     }
 
     private void newIndex() {
-        List<String> names = cluster.stored.keySet().stream().filter(name -> !name.equals(SYSTEM)).toList();
+        List<String> names = cluster.stored.keySet().stream()
+                .filter(name -> !name.equals(SYSTEM))
+                .toList();
         newIndex((random.nextBoolean() ? "" : "r-") + names.get(random.nextInt(names.size())));
     }
 

@@ -37,8 +37,11 @@ class RestoreStreamsTest {
     private static RestoreWorld world(Known known, Consumer<RestoreWorld> more, String... spec) {
         boolean isCounted = known == Known.Members || known == Known.CountsOfAnEarlierVersion;
         RestoreWorld world = new RestoreWorld(
-                new CheckedCluster(), String.join("\n  ", spec), isCounted ? "" : "compareWith: {clusterRef: {name: other}}");
-        Map.of(WRITE, 1, FAILURES, 1, SHRUNK, 5, ".ds-other-000001", 10, "orders", 100).forEach(world::store);
+                new CheckedCluster(),
+                String.join("\n  ", spec),
+                isCounted ? "" : "compareWith: {clusterRef: {name: other}}");
+        Map.of(WRITE, 1, FAILURES, 1, SHRUNK, 5, ".ds-other-000001", 10, "orders", 100)
+                .forEach(world::store);
         world.stored()
                 .streams
                 .add(new DataStreamInfo("events", List.of(SHRUNK, WRITE), List.of(FAILURES), false, false, true));
@@ -60,7 +63,8 @@ class RestoreStreamsTest {
 
         assertThat(world.endsWith("Verified")).startsWith("7 documents in 3 indices");
         assertThat(world.cluster.indices)
-                .containsOnlyKeys("copy-" + SHRUNK, ".ds-copy-events-2026.01.01-000002", ".fs-copy-events-2026.01.01-000001");
+                .containsOnlyKeys(
+                        "copy-" + SHRUNK, ".ds-copy-events-2026.01.01-000002", ".fs-copy-events-2026.01.01-000001");
     }
 
     @ParameterizedTest
@@ -122,7 +126,8 @@ class RestoreStreamsTest {
 
         assertThat(world(Known.Members, w -> w.store(former, 3), RENAME).endsWith("Verified"))
                 .startsWith("120 documents in 6 indices");
-        assertThat(world(Known.Members, w -> w.store(former, 3), "indices: [events]").endsWith("Verified"))
+        assertThat(world(Known.Members, w -> w.store(former, 3), "indices: [events]")
+                        .endsWith("Verified"))
                 .startsWith("7 documents in 3 indices");
         assertThat(world(Known.Nothing, w -> w.store(former, 3)).endsWith("Verified"))
                 .contains("Not restored: " + former);
@@ -165,7 +170,8 @@ class RestoreStreamsTest {
         RestoreWorld removed = world(Known.Members, RENAME);
         RestoreWorld kept = world(Known.Members, "lifecyclePolicies: Keep");
 
-        assertThat(removed.endsWith("Verified")).endsWith("The lifecycle of these data streams is disabled: copy-events");
+        assertThat(removed.endsWith("Verified"))
+                .endsWith("The lifecycle of these data streams is disabled: copy-events");
         assertThat(removed.cluster.changes).startsWith("restores s", "disables the lifecycle of copy-events");
         assertThat(kept.endsWith("Verified")).doesNotContain("lifecycle");
         assertThat(kept.cluster.streams).anyMatch(DataStreamInfo::managed);

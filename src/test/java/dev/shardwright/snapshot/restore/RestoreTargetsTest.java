@@ -32,7 +32,12 @@ class RestoreTargetsTest {
     private Optional<Counts> counts = Optional.empty();
 
     private RestoreTargets chosen(String... spec) {
-        return RestoreTargets.of(RestoreResources.restore(spec).getSpec(), SNAPSHOT, counts, RestoreFixtures.facts(SNAPSHOT, List.of()), obstacles);
+        return RestoreTargets.of(
+                RestoreResources.restore(spec).getSpec(),
+                SNAPSHOT,
+                counts,
+                RestoreFixtures.facts(SNAPSHOT, List.of()),
+                obstacles);
     }
 
     @Test

@@ -113,7 +113,8 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
 
     /** The indices that are new in the cluster are exactly those that were verified or listed with a reason. */
     private void checkEveryNewIndexIsReported() {
-        if (!Set.of("Verified", "PartlyVerified", "StateRestored").contains(succeeded().getReason())) {
+        if (!Set.of("Verified", "PartlyVerified", "StateRestored")
+                .contains(succeeded().getReason())) {
             return;
         }
         VerificationResult result = status().verification();
@@ -149,7 +150,9 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
             expected.put(
                     index.name,
                     IndexCount.exactly(new DocumentCount(index.uuid, index.documents.size(), index.operations))
-                            .withSamples(index.documents.values().stream().map(Sample::of).toList())
+                            .withSamples(index.documents.values().stream()
+                                    .map(Sample::of)
+                                    .toList())
                             .from(IndexOrigin.of(details, Set.of())));
         }
         Set<String> names = new TreeSet<>(expected.keySet());

@@ -119,7 +119,8 @@ class SampleComparisonTest {
     void anIndexThatCouldNotBeSampledIsListed() {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), "verification: CountsAndSamples");
         world.storeTwoIndices();
-        Map<String, IndexCount> indices = new TreeMap<>(world.counts.orElseThrow().indices());
+        Map<String, IndexCount> indices =
+                new TreeMap<>(world.counts.orElseThrow().indices());
         indices.put("b", indices.get("b").withSamples(null));
         world.counts = Optional.of(new Counts("s", List.of("a", "b"), indices));
 

@@ -358,8 +358,8 @@ class DrillRuleTest {
         assertThat(scene.condition("Ready").getStatus()).isEqualTo("True");
 
         // The permission was revoked during a drill. A cluster that cannot be deleted delays no snapshot.
-        scene.clusters.add(scene.identify(
-                TemporaryCluster.createCluster(scene.view(), Scene.at(DUE)), "nightly-drill"));
+        scene.clusters.add(
+                scene.identify(TemporaryCluster.createCluster(scene.view(), Scene.at(DUE)), "nightly-drill"));
         assertThat(scene.settled(NOW).change()).isEmpty();
         assertThat(scene.settled("2026-11-23T02:00:00Z").change()).get().isInstanceOf(Create.class);
     }

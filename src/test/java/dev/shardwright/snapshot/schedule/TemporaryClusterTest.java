@@ -56,7 +56,8 @@ class TemporaryClusterTest {
     }
 
     private Object serviceAccount() {
-        return ((Map<?, ?>) cluster.getSpec().nodePools().getFirst().podTemplate().get("spec"))
+        return ((Map<?, ?>)
+                        cluster.getSpec().nodePools().getFirst().podTemplate().get("spec"))
                 .get("serviceAccountName");
     }
 
