@@ -2,7 +2,6 @@ package dev.shardwright.e2e;
 
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.e2e.harness.Cluster;
@@ -10,6 +9,7 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.IndexSeries;
+import dev.shardwright.e2e.harness.OfficialImage;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
@@ -104,9 +104,7 @@ class C03PreparedTargetTest {
     @Test
     @DisplayName("C3 migration: ILM rolls the copy over after the switch, and not before")
     void policiesStartAfterTheSwitch() {
-        assumeFalse(
-                from.get("/_cat/plugins?format=json").toString().contains("shardwright-test-modules"),
-                "needs ILM, which only the official image has");
+        OfficialImage.requireFor("ILM");
         from.send("POST", "/_ilm/stop", null);
         to.send("PUT", "/_cluster/settings", "{\"persistent\": {\"indices.lifecycle.poll_interval\": \"1s\"}}");
         from.send("PUT", "/_ilm/policy/app", """

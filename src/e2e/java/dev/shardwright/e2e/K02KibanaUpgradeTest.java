@@ -4,11 +4,17 @@ import static dev.shardwright.e2e.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.KibanaResource;
+import dev.shardwright.e2e.harness.OfficialImage;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.SharedFolder;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -76,6 +82,43 @@ class K02KibanaUpgradeTest {
                 .isEmpty());
         assertThat(kibana.await("Stalled", "True", "IncompatibleVersion").getMessage())
                 .contains("Kibana " + newest + " has migrated");
+    }
+
+    @Test
+    @DisplayName("K2 an upgrade that has migrated the saved objects is undone with its Snapshot, as the manual says")
+    void goesBack(TestNamespaces namespaces, Operator operator) {
+        OfficialImage.requireFor("the feature kibana");
+        String newest = AVAILABLE.newest();
+        String earlier = newest.replaceFirst("[0-9]+$", "0");
+        operator.awaitReady();
+        KibanaResource.provideImages(earlier, newest);
+        TestNamespace namespace = namespaces.open("k2-restore");
+        Resources resources = new Resources(namespace);
+        resources.apply(
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
+        Cluster cluster = namespace
+                .apply(SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single")))
+                .awaitGreen();
+        KibanaResource kibana =
+                new KibanaResource(cluster, "logs").apply("version: " + earlier).awaitReady();
+        String connector = kibana.createConnector();
+        assertThat(kibana.apply("version: " + newest).awaitReady().version()).contains(newest);
+
+        kibana.apply("version: " + newest, "replicas: 0");
+        Waiting.until("no pods", KibanaResource.START, kibana::state, () -> kibana.pods()
+                .isEmpty());
+        String snapshot = resources.all(Snapshot.class).getFirst().getMetadata().getName();
+        resources.apply(
+                "Restore",
+                "kibana-back",
+                "snapshotRef: {name: " + snapshot + "}\nindices: ['-*']\nfeatureStates: [kibana]");
+        resources.await(Restore.class, "kibana-back", "Succeeded", "True", "StateRestored", KibanaResource.START);
+        kibana.apply("version: " + earlier).awaitReady();
+
+        assertThat(kibana.version()).contains(earlier);
+        assertThat(kibana.runsConnector(connector)).isTrue();
     }
 
     private static List<String> created(List<Pod> pods) {

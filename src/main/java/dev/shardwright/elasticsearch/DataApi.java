@@ -3,6 +3,9 @@ package dev.shardwright.elasticsearch;
 /** All requests about the data of a cluster: indices and snapshots. */
 public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi {
 
+    /** The requests about pipelines, templates and policies, on the same connection. */
+    DefinitionApi definitionApi();
+
     /** A client that keeps its connections open between requests. */
     interface Connection extends DataApi, AutoCloseable {
 

@@ -11,11 +11,6 @@ import java.util.Optional;
  * privilege, the failure names it.
  */
 public interface DefinitionApi {
-    /** These requests on the connection of a client. */
-    static DefinitionApi of(DataApi client) {
-        return client instanceof HttpIndices http ? new HttpDefinitions(http.client) : (DefinitionApi) client;
-    }
-
     /** All definitions of a kind that is copied, by name; empty if the server does not offer this kind. */
     Reply<Outcome<Optional<Map<String, JsonNode>>>> definitions(Definition.Kind kind);
 

@@ -45,6 +45,11 @@ public final class HttpData extends HttpLifecycle implements DataApi.Connection 
         client.close();
     }
 
+    @Override
+    public DefinitionApi definitionApi() {
+        return new HttpDefinitions(client);
+    }
+
     /** Some distributions do not answer at the root of their address. Other requests have the same information. */
     @Override
     public Reply<ServerIdentity> identity() {

@@ -15,7 +15,7 @@ class HttpDefinitionsTest extends OneDataServerTest {
             JsonNodeFactory.instance.objectNode().put("a", 1);
 
     private DefinitionApi definitions() {
-        return DefinitionApi.of(api);
+        return api.definitionApi();
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import dev.shardwright.elasticsearch.ClusterCapacity;
 import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.ClusterHealth;
 import dev.shardwright.elasticsearch.DataApi;
+import dev.shardwright.elasticsearch.DefinitionApi;
 import dev.shardwright.elasticsearch.Document;
 import dev.shardwright.elasticsearch.DocumentKey;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
@@ -134,6 +135,11 @@ public class FakeElasticsearch implements DataApi {
 
     private static <T> Reply<Outcome<T>> noRepository(String name) {
         return refused(404, "repository_missing_exception", "[" + name + "] missing");
+    }
+
+    @Override
+    public DefinitionApi definitionApi() {
+        throw new UnsupportedOperationException("tests of Migrations add definitions with FakeDefinitions");
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.Definition;
-import dev.shardwright.elasticsearch.DefinitionApi;
 import dev.shardwright.snapshot.clusters.TargetCluster;
 import java.util.EnumMap;
 import java.util.Map;
@@ -20,13 +19,13 @@ final class ClusterDefinitions implements DefinitionPlan.Catalog {
     @Override
     public Optional<Map<String, JsonNode>> all(Definition.Kind kind) {
         return read.computeIfAbsent(
-                kind, unread -> cluster.require(api -> DefinitionApi.of(api).definitions(kind)));
+                kind, unread -> cluster.require(api -> api.definitionApi().definitions(kind)));
     }
 
     @Override
     public Optional<JsonNode> find(Definition definition) {
         return definition.kind().isCopied()
                 ? all(definition.kind()).map(all -> all.get(definition.name()))
-                : cluster.require(api -> DefinitionApi.of(api).definition(definition));
+                : cluster.require(api -> api.definitionApi().definition(definition));
     }
 }

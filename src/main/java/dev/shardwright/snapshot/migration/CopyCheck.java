@@ -70,7 +70,7 @@ record CopyCheck(Migration migration, MigrationReferences references, MigrationC
                 .orElseThrow(() -> countsMissing("the counts of the previous snapshot are missing, so it is not known"
                         + " which indices of the target may be overwritten"));
         MigrationSpec spec = migration.getSpec();
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), List.of());
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         clusters.findOnTarget(
                         newIndices(counts, earlier).stream().map(renamed::of).toList())
                 .ifPresent(index -> {

@@ -7,7 +7,6 @@ import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.DataApi;
 import dev.shardwright.elasticsearch.Definition;
 import dev.shardwright.elasticsearch.Definition.Kind;
-import dev.shardwright.elasticsearch.DefinitionApi;
 import dev.shardwright.elasticsearch.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.restore.IndexRenaming;
@@ -42,7 +41,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                     .forEach(plan::add));
         }
         Map<String, JsonNode> analysis =
-                clusters.source().ask(api -> DefinitionApi.of(api).analysisOfIndices());
+                clusters.source().ask(api -> api.definitionApi().analysisOfIndices());
         source.indices().stream()
                 .filter(analysis::containsKey)
                 .flatMap(index -> DefinitionContent.inAnalysis(analysis.get(index)).stream())
@@ -61,7 +60,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
 
     /** After a cutover, the application uses the names that it knows. Without one, only the new names exist. */
     private void addTemplates(DefinitionPlan plan) {
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), List.of());
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         Set<String> ofStreams = source.streams().isEmpty()
                 ? Set.of()
                 : clusters.source().ask(DataApi::dataStreams).stream()
@@ -87,7 +86,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                 .filter(definition -> definition.kind() == Kind.Pipeline)
                 .findFirst();
         if (pipeline.isPresent()
-                && !clusters.target().ask(api -> DefinitionApi.of(api).hasIngestNode())) {
+                && !clusters.target().ask(api -> api.definitionApi().hasIngestNode())) {
             problems.add("the target has no node that can run " + pipeline.get() + ": give a node the role ingest");
         }
         Map<String, Map<String, String>> filters = filters(plan);

@@ -136,6 +136,6 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     private IndexRenaming renamed() {
-        return new IndexRenaming(Optional.ofNullable(migration.getSpec().rename()), List.of());
+        return new IndexRenaming(Optional.ofNullable(migration.getSpec().rename()));
     }
 }

@@ -8,7 +8,6 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Definitions;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.Definition;
-import dev.shardwright.elasticsearch.DefinitionApi;
 import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
 import dev.shardwright.elasticsearch.Outcome;
 import dev.shardwright.kubernetes.ShortList;
@@ -101,8 +100,8 @@ record TargetPreparation(
         }
         names.forEach(copied::remove);
         for (Map.Entry<Definition, JsonNode> next : missing.entrySet()) {
-            Outcome<Done> outcome = clusters.target()
-                    .ask(api -> DefinitionApi.of(api).createDefinition(next.getKey(), next.getValue()));
+            Outcome<Done> outcome =
+                    clusters.target().ask(api -> api.definitionApi().createDefinition(next.getKey(), next.getValue()));
             if (outcome instanceof Outcome.Refused<Done>(var why)) {
                 return Optional.of(unresolved(
                         copied,

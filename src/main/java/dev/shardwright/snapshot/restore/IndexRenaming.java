@@ -2,18 +2,14 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Rename;
 import dev.shardwright.snapshot.selection.MemberNames;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.Stream;
 
 /** Calculates the new names of indices in the same way as Elasticsearch. */
 public final class IndexRenaming {
     private static final String BACKING = ".ds-";
-    private static final String FAILURES = ".fs-";
 
     /** The limit for all names together. A normal pattern needs a few hundred steps for each name. */
     private static final int MOST_STEPS = 20_000_000;
@@ -21,16 +17,10 @@ public final class IndexRenaming {
     private final Optional<Pattern> pattern;
     private final String replacement;
     private final AtomicInteger steps = new AtomicInteger(MOST_STEPS);
-    private final List<String> streams;
 
-    /**
-     * @param streams the data streams that are restored: in the names of their indices, the part after the prefix is
-     *     renamed
-     */
-    public IndexRenaming(Optional<Rename> rename, Collection<String> streams) {
+    public IndexRenaming(Optional<Rename> rename) {
         this.pattern = rename.map(r -> Pattern.compile(r.pattern()));
         this.replacement = rename.map(Rename::replacement).orElse("");
-        this.streams = List.copyOf(streams);
     }
 
     /** Why a renaming is not valid; empty if it is valid. */
@@ -48,22 +38,14 @@ public final class IndexRenaming {
     }
 
     public String of(String name) {
-        return Stream.of(BACKING, FAILURES)
-                .filter(prefix -> streams.stream().anyMatch(s -> name.startsWith(prefix + s + "-")))
-                .findFirst()
-                .map(prefix -> prefix + renamed(name.substring(prefix.length())))
-                .orElseGet(() -> renamed(name));
+        return pattern.map(p -> p.matcher(new Limited(name, steps)).replaceAll(replacement))
+                .orElse(name);
     }
 
     /** The new name of an index that is restored with its data stream, whatever the name of that is. */
     String ofMember(String name) {
         int kept = MemberNames.isOfRollover(name) ? BACKING.length() : 0;
-        return name.substring(0, kept) + renamed(name.substring(kept));
-    }
-
-    private String renamed(String name) {
-        return pattern.map(p -> p.matcher(new Limited(name, steps)).replaceAll(replacement))
-                .orElse(name);
+        return name.substring(0, kept) + of(name.substring(kept));
     }
 
     /** A text that limits the time of a search. A pattern such as a*a*a*a*a*a*b could otherwise take hours. */

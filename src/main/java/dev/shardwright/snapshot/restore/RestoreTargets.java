@@ -60,7 +60,7 @@ record RestoreTargets(
         if (selection.isEmpty()) {
             checkOnlyState(spec, snapshot, coverage, obstacles);
         }
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), List.of());
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         Map<String, String> targets = new TreeMap<>();
         selection.alone().forEach(index -> targets.put(index, renamed.of(index)));
         selection.ofStreams().forEach(index -> targets.put(index, renamed.ofMember(index)));

@@ -30,7 +30,7 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
 
     /** Sends no request for a restore without data streams. */
     static RestoredStreams read(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()), List.of());
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         Set<String> names = record.streams().stream().map(renamed::of).collect(Collectors.toSet());
         List<DataStreamInfo> found = names.isEmpty()
                 ? List.of()

@@ -78,10 +78,10 @@ final class FakeDefinitions implements DefinitionApi {
     DataApi clientFor(FakeElasticsearch cluster, SimulatedOperator operator) {
         DataApi data = operator.clientFor(cluster);
         DefinitionApi definitions = operator.clientFor(DefinitionApi.class, this, cluster);
-        Class<?>[] both = {DataApi.class, DefinitionApi.class};
-        return (DataApi) Proxy.newProxyInstance(DataApi.class.getClassLoader(), both, (proxy, method, arguments) -> {
+        Class<?>[] type = {DataApi.class};
+        return (DataApi) Proxy.newProxyInstance(DataApi.class.getClassLoader(), type, (proxy, method, arguments) -> {
             try {
-                return method.invoke(method.getDeclaringClass() == DefinitionApi.class ? definitions : data, arguments);
+                return method.getReturnType() == DefinitionApi.class ? definitions : method.invoke(data, arguments);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }

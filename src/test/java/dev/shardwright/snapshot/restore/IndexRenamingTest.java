@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.snapshot.Rename;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -16,8 +15,6 @@ class IndexRenamingTest {
     @ParameterizedTest
     @CsvSource({
         "(.+), r-$1, a, r-a",
-        "(.+), r-$1, .ds-logs-2026.01.01-000001, .ds-r-logs-2026.01.01-000001",
-        "(.+), r-$1, .fs-logs-2026.01.01-000001, .fs-r-logs-2026.01.01-000001",
         "(.+), r-$1, .ds-other-000001, r-.ds-other-000001",
         "a, x$0x, banana, bxaxnxaxnxax",
         "^log(.*)$, old$1, logs, olds",
@@ -28,14 +25,24 @@ class IndexRenamingTest {
         "(a)(b)?, $1-, ab, a-"
     })
     void thePatternDeterminesTheNewName(String pattern, String replacement, String name, String renamed) {
-        assertThat(new IndexRenaming(Optional.of(new Rename(pattern, replacement)), List.of("logs")).of(name))
+        assertThat(new IndexRenaming(Optional.of(new Rename(pattern, replacement))).of(name))
+                .isEqualTo(renamed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ".ds-logs-2026.01.01-000001, .ds-r-logs-2026.01.01-000001",
+        ".fs-logs-2026.01.01-000001, .fs-r-logs-2026.01.01-000001",
+        "shrink-ab12-logs, r-shrink-ab12-logs"
+    })
+    void membersOfADataStreamKeepThePrefixOfARollover(String name, String renamed) {
+        assertThat(new IndexRenaming(Optional.of(new Rename("(.+)", "r-$1"))).ofMember(name))
                 .isEqualTo(renamed);
     }
 
     @Test
     void withoutAPatternNamesStay() {
-        assertThat(new IndexRenaming(Optional.empty(), List.of("logs")).of(".ds-logs-000001"))
-                .isEqualTo(".ds-logs-000001");
+        assertThat(new IndexRenaming(Optional.empty()).of(".ds-logs-000001")).isEqualTo(".ds-logs-000001");
     }
 
     @ParameterizedTest
@@ -62,7 +69,7 @@ class IndexRenamingTest {
     @Test
     @DisplayName("E1 a regular expression that takes too long is aborted")
     void slowPattern() {
-        IndexRenaming renamed = new IndexRenaming(Optional.of(new Rename("a*a*a*a*a*a*b", "x")), List.of());
+        IndexRenaming renamed = new IndexRenaming(Optional.of(new Rename("a*a*a*a*a*a*b", "x")));
         assertThatThrownBy(() -> renamed.of("a".repeat(200)))
                 .hasMessageContaining("spec.rename.pattern takes too long");
     }
