@@ -136,7 +136,7 @@ class RestoreCoverageTest {
                         "StateRestored"))
                 .isEmpty();
         assertThat(api.get("/_index_template/lost").findValuesAsText("name")).containsExactly("lost");
-        cluster.awaitGreen();
+        cluster.await("Ready", "True", SOON);
     }
 
     /** Takes a Snapshot, and returns its name in the repository. */

@@ -93,6 +93,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
         if (!filters.isEmpty()) {
             ClusterFeatures nodes = clusters.target().ask(DataApi::features);
             filters.values().removeIf(nodes::canHold);
+            filters.replaceAll((name, own) -> nodes.unmatched(own));
         }
         if (!filters.isEmpty()) {
             problems.add("no node of the target matches the allocation filters of " + ShortList.of(filters.keySet())

@@ -29,7 +29,7 @@ record AllocationCheck(ClusterFeatures features, List<String> ignored) {
             filters.keySet().removeIf(this::isIgnored);
             if (!features.canHold(filters)) {
                 impossible
-                        .computeIfAbsent(unmatched(filters), f -> new ArrayList<>())
+                        .computeIfAbsent(features.unmatched(filters), f -> new ArrayList<>())
                         .add(index);
             }
         });
@@ -40,13 +40,6 @@ record AllocationCheck(ClusterFeatures features, List<String> ignored) {
                         + String.join(
                                 ", ",
                                 filters.keySet().stream().map(PREFIX::concat).toList()) + "]")));
-    }
-
-    /** The filters that no node matches; all of them if only their combination is impossible. */
-    private Map<String, String> unmatched(Map<String, String> filters) {
-        Map<String, String> alone = new TreeMap<>(filters);
-        alone.entrySet().removeIf(filter -> features.canHold(Map.of(filter.getKey(), filter.getValue())));
-        return alone.isEmpty() ? filters : alone;
     }
 
     private boolean isIgnored(String filter) {
