@@ -9,6 +9,7 @@ import dev.shardwright.cluster.resources.YmlSettings;
 import dev.shardwright.cluster.security.Passwords;
 import dev.shardwright.cluster.security.SecretData;
 import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.Login;
@@ -77,7 +78,7 @@ record KibanaConfiguration(
         boolean isOtherWanted = isHeld
                 || !allowed.get().equals(version)
                 || (spec.version() != null && !spec.version().equals(version.toString()));
-        if (isOtherWanted && hasImageOfAnotherVersion(allowed.get())) {
+        if (isOtherWanted && (hasImageOfAnotherVersion(allowed.get()) || isBeingTakenBack(allowed.get()))) {
             return view.unchanged();
         }
         KibanaInputs inputs = new KibanaInputs(
@@ -89,6 +90,16 @@ record KibanaConfiguration(
                 secure,
                 certificate);
         return Optional.of(Rendering.of(inputs, view.unchanged(), view.tools().registry()));
+    }
+
+    /** A corrected configuration would let a version start and migrate the saved objects, although an earlier one is wanted. */
+    private boolean isBeingTakenBack(ElasticVersion version) {
+        return view.running().equals(Optional.of(version))
+                && view.deployedVersion().pods() != DeployedVersion.Pods.Ready
+                && !savedObjects.flatMap(SavedObjects::version).equals(Optional.of(version))
+                && ElasticVersion.parse(view.spec().version())
+                        .filter(wanted -> wanted.compareTo(version) < 0)
+                        .isPresent();
     }
 
     /** A new image that is meant for the next version would upgrade Kibana at once, while the earlier pods still run. */

@@ -206,6 +206,26 @@ class KibanaApiServerTest extends OperatorTest {
                 .hasSize(2);
     }
 
+    /** With the corrected configuration, the new version would start and migrate the saved objects. */
+    @Test
+    void aVersionThatIsBeingTakenBackKeepsTheConfigurationWithWhichItFails() {
+        runs("8.19.21", "version: 8.19.21");
+        upgradeCluster("9.5.0");
+        apply("version: 9.5.0\nconfig: {server.nme: typo}");
+        patiently().until(() -> image().endsWith(":9.5.0"));
+        deletePods();
+        startPod("2", "running: {}");
+        PodTemplateSpec failing = deployment().getSpec().getTemplate();
+        patiently().until(() -> live().getStatus().version().equals("9.5.0"));
+
+        apply("version: 8.19.21");
+        patiently().until(() -> condition("Reconciling").getMessage().contains("may not have finished migrating"));
+        assertThat(deployment().getSpec().getTemplate()).isEqualTo(failing);
+
+        deletePods();
+        patiently().until(() -> image().endsWith(":8.19.21"));
+    }
+
     /** As docs/kibana.md says: stop Kibana, restore its feature, and set the earlier version. */
     @Test
     void goesBackAfterTheSavedObjectsWereRestored() {
