@@ -40,6 +40,7 @@ final class SettingIncidents {
         story.change(IncidentStory.CHANGES);
         story.awaitPerson(setting.word);
         set(story, setting.key, setting.repaired);
+        story.loop.advance(IncidentStory.MINUTE / 2); // until the status shows what the repair has started
     }
 
     private static void set(IncidentStory story, String key, String value) {

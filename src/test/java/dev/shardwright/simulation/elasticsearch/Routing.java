@@ -142,8 +142,10 @@ public final class Routing {
     }
 
     private void resize(Shard shard) {
-        // Auto-expanded replicas do not count nodes of other tiers, or that allocation filters exclude.
-        long nodes = dataNodes().stream()
+        // Auto-expanded replicas do not count nodes of other tiers, or that allocation filters exclude. A node that has
+        // failed counts until the master notices that.
+        long nodes = cluster.members().stream()
+                .filter(EsNode::holdsShards)
                 .filter(n -> !allocation.isFilteredOut(shard.index(), n) && isInTier(shard.index(), n))
                 .count();
         int wanted = 1 + shard.index().replicas(nodes);

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Guarantee 5: what the disruption budgets allow leaves a started copy of each shard, and a majority of the voting nodes. No budget
- * can ensure this for a shard without a replica, or with fewer than three master nodes.
+ * can ensure this for a shard without a replica, in a cluster of one node, or with fewer than three master nodes.
  */
 final class EvictionsSafe implements Guarantee {
     private static final int SPARE_ONE = 3;
@@ -19,7 +19,9 @@ final class EvictionsSafe implements Guarantee {
             List<EsNode> left = world.stayingMembers().stream()
                     .filter(other -> !other.equals(member))
                     .toList();
-            copies(world, member, left);
+            if (!left.isEmpty() || world.resource().live().getSpec().totalReplicas() > 1) {
+                copies(world, member, left);
+            }
             votes(world, member, left);
         });
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.guarantee;
 
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.simulation.Convergence;
 import dev.shardwright.simulation.World;
@@ -62,6 +63,12 @@ final class NoSilentWait implements Guarantee {
         state.add(Map.copyOf(world.elasticsearch().routing().allocation().administered()));
         state.add(world.hosts().down());
         state.addAll(world.elasticsearch().liveMembers());
+        // A pod has got its volume, and the person has changed the number of replicas.
+        world.store().list(Pod.class).forEach(pod -> state.add(NodeCondition.everRan(pod)));
+        world.elasticsearch()
+                .routing()
+                .shards()
+                .forEach(shard -> state.add(shard.copies().size()));
         world.store()
                 .list(Pod.class)
                 .forEach(pod ->

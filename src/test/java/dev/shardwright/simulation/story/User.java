@@ -56,11 +56,11 @@ public final class User {
             world.edit(new SpecEditor(spec).surge(1));
         }
         acceptSingleZone(world, rules);
-        keepLastNodeOfZone(world, nodes);
+        keepLastNodeOfZone(world, nodes, rules);
     }
 
     /** The user cannot lower the replicas of a system index, and after some time follows the other advice. */
-    private static void keepLastNodeOfZone(World world, List<NodePlan> nodes) {
+    private static void keepLastNodeOfZone(World world, List<NodePlan> nodes, Set<NodeRule> rules) {
         Instant limit = world.clock().instant().minus(Duration.ofMinutes(20));
         boolean waitsLong = world.resource()
                 .condition("Stalled", "True")
@@ -70,11 +70,22 @@ public final class User {
         nodes.stream()
                 .filter(node -> waitsLong && node.message().contains("keep a data node with the attributes of"))
                 .findFirst()
-                .ifPresent(node -> spec.pool(node.pool()).ifPresent(pool -> {
-                    int size = node.view().ordinal() + 1;
-                    world.trace().log("user", "keeps ", node.node());
-                    world.edit(new SpecEditor(spec).pool(pool, p -> SpecEditor.replicas(p, size)));
-                }));
+                .ifPresent(node -> {
+                    if (rules.contains(NodeRule.MaxSurgeReached)) {
+                        world.trace().log("user", "raises the surge");
+                        world.edit(new SpecEditor(spec).surge(spec.update().maxSurge() + 1));
+                    } else {
+                        keep(world, node, spec);
+                    }
+                });
+    }
+
+    private static void keep(World world, NodePlan node, ElasticClusterSpec spec) {
+        spec.pool(node.pool()).ifPresent(pool -> {
+            int size = node.view().ordinal() + 1;
+            world.trace().log("user", "keeps ", node.node());
+            world.edit(new SpecEditor(spec).pool(pool, p -> SpecEditor.replicas(p, size)));
+        });
     }
 
     /** If the nodes of a tier are all in one zone, a replica has no place. The user then accepts restarts without it. */
@@ -89,7 +100,15 @@ public final class User {
             world.trace().log("user", "accepts restarts without a replica");
             world.edit(new SpecEditor(spec)
                     .ignoring(List.of(OverridableRule.ClusterNotHealthy, OverridableRule.OnlyCopyOfShard)));
+        } else if (!spec.update().ignoreRules().isEmpty() && isDone(world)) {
+            world.trace().log("user", "enables the rules again");
+            world.edit(new SpecEditor(spec).ignoring(List.of()));
         }
+    }
+
+    private static boolean isDone(World world) {
+        return world.resource().condition("Overridden", "True").isPresent()
+                && world.resource().condition("Reconciling", "False").isPresent();
     }
 
     private static void replicas(World world, Index index, int wanted) {
