@@ -207,6 +207,9 @@ class ClientJsonTest {
     }
 
     private static Object value(Class<?> type, Map<?, ?> map) {
+        if (type == boolean.class) {
+            return false;
+        }
         if (type.isPrimitive()) {
             return type == long.class ? (Object) 0L : 0;
         }
