@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.selection;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.PackedJson;
@@ -29,7 +30,7 @@ public final class MemberNames {
     /** In the metadata, this stands for no data stream. */
     private static final String NONE = "";
 
-    /** Elasticsearch allows 1,024 bytes for all metadata. */
+    /** Elasticsearch allows 1,024 bytes for all metadata, as JSON, in which each quote of this text takes two. */
     private static final int MOST_BYTES = 700;
 
     private MemberNames() {}
@@ -61,7 +62,7 @@ public final class MemberNames {
             }
         }
         return Optional.of(PackedJson.pack(exceptions))
-                .filter(text -> text.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES);
+                .filter(text -> new TextNode(text).toString().getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES);
     }
 
     /** The data stream of each member in a snapshot; empty if its metadata does not have the exceptions. */
