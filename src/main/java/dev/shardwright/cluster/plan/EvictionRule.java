@@ -38,9 +38,19 @@ final class EvictionRule {
                 .filter(h -> h.status() == ClusterHealth.Status.GREEN
                         || (h.status() == ClusterHealth.Status.YELLOW && expected == 1))
                 .filter(h -> h.numberOfNodes() >= expected)
+                .filter(h -> s.nodes().stream().noneMatch(EvictionRule::losesItsPod))
                 .filter(h -> DeletedVolumes.inUse(s.seen()).isEmpty())
                 .filter(h -> plans.stream().noneMatch(EvictionRule::isAboutToStop))
                 .isPresent());
+    }
+
+    /**
+     * Elasticsearch lists a stopped node for some time. And a budget does not miss the only pod of a pool: Kubernetes finds
+     * the sizes of the pools by the pods that exist.
+     */
+    private static boolean losesItsPod(NodeView node) {
+        State state = node.condition().state();
+        return !node.is(Intent.Remove) && (state == State.Leaving || state == State.Absent);
     }
 
     private static boolean isAboutToStop(NodePlan plan) {
