@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** For a cluster that matches its spec, the operator writes nothing and sends few requests. */
 @EndToEnd
+@Tag("full")
 @Tag(EndToEnd.MEASURES)
 @Isolated("counts what the operator does when nothing happens")
 @DisplayName("A9 nothing to do")

@@ -21,11 +21,13 @@ import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Snapshots and restores of a managed cluster, with a folder that its nodes share. */
 @EndToEnd
+@Tag("full")
 @Isolated("stops the operator")
 @DisplayName("C2 managed cluster, shared folder")
 class C02ManagedTest {
