@@ -43,7 +43,6 @@ class A09NothingToDoTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("A9 no-op, 10 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
     void tenMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
         assertIdle(shared, audit, operator, figures, Duration.ofMinutes(10));
