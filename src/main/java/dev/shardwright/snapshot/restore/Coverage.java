@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param excused why indices cannot be compared, by their names in the snapshot
  * @param skipped why indices and data streams are not restored, by their names in the snapshot
  * @param guessed whether only their names show which indices belong to the data streams
+ * @param possible the new names of other indices that may belong to the data streams, until the restore has started.
+ *     The cluster had no closed index of such a name at the check
  * @param system the system indices that are restored
  * @param systemBefore the UUIDs that system indices had before, by name
  * @param onlyState whether spec.indices selects nothing, so that only features and the global state are restored
@@ -27,6 +29,7 @@ record Coverage(
         Map<String, String> excused,
         Map<String, String> skipped,
         boolean guessed,
+        List<String> possible,
         List<String> system,
         Map<String, String> systemBefore,
         boolean onlyState,
@@ -38,6 +41,7 @@ record Coverage(
     Coverage {
         excused = sorted(excused);
         skipped = sorted(skipped);
+        possible = Copies.of(possible);
         system = Copies.of(system);
         systemBefore = sorted(systemBefore);
         lifecycles = Copies.of(lifecycles);

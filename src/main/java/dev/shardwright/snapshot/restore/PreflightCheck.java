@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -231,6 +233,12 @@ final class PreflightCheck {
         obstacles.add(new Obstacle(reason, message));
     }
 
+    private List<String> notClosed(Set<String> names) {
+        Set<String> left = new TreeSet<>(names);
+        facts.indices().stream().filter(index -> !index.open()).forEach(index -> left.remove(index.name()));
+        return List.copyOf(left);
+    }
+
     private Result result(
             RestoreTargets chosen,
             Map<String, List<Integer>> missing,
@@ -252,7 +260,9 @@ final class PreflightCheck {
                 missing,
                 null,
                 null,
-                chosen.coverage());
+                chosen.coverage().toBuilder()
+                        .possible(notClosed(chosen.possible()))
+                        .build());
         Preflight preflight = new Preflight(
                 record.targets().size(),
                 record.targetNames().stream().limit(FIRST).toList(),

@@ -210,14 +210,29 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
      * cannot start a second restore. It would restore into any closed index, so the indices are checked again before.
      */
     private Reply<Outcome<Done>> request(DataApi api) {
-        return Outcome.then(IndexList.of(api, record.targets()::containsValue), all -> {
-            all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
-                throw new WaitingException(
-                        SnapshotReason.Refused,
-                        "another client has created index " + index.name() + " since the check");
-            });
-            return send(api);
-        });
+        Set<String> possible = Set.copyOf(record.coverage().possible());
+        return Outcome.then(
+                IndexList.of(
+                        api, name -> possible.contains(name) || record.targets().containsValue(name)),
+                all -> {
+                    all.stream()
+                            .filter(index -> possible.contains(index.name()) && !index.open())
+                            .findFirst()
+                            .ifPresent(index -> {
+                                throw new FailedException(
+                                        SnapshotReason.IndexConflict,
+                                        "index " + index.name()
+                                                + " was closed or created since the check, and would be overwritten if it"
+                                                + " belongs to a data stream in the snapshot: nothing was restored. Open it, and create a new"
+                                                + " Restore");
+                            });
+                    all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
+                        throw new WaitingException(
+                                SnapshotReason.Refused,
+                                "another client has created index " + index.name() + " since the check");
+                    });
+                    return send(api);
+                });
     }
 
     private Reply<Outcome<Done>> send(DataApi api) {

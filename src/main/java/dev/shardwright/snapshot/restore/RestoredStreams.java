@@ -72,6 +72,7 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
                 record.withIndices(record.names(), targets, missing)
                         .with(record.coverage().toBuilder()
                                 .skipped(skipped)
+                                .possible(List.of())
                                 .lifecycles(lifecycles)
                                 .build()),
                 found);

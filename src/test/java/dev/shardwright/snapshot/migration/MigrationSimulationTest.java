@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A thousand Migrations with a writing application, faults, operator kills and user actions; one per seed. */
+/** Over a thousand Migrations with a writing application, faults, operator kills and user actions; one per seed. */
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class MigrationSimulationTest {
     private static final long SEED = Long.getLong("migration.seed", 1);
-    private static final int RUNS = Integer.getInteger("migration.runs", Stories.outOf(1_000));
+    private static final int RUNS = Integer.getInteger("migration.runs", Stories.outOf(1_100));
 
     @Test
     void guaranteesHoldInEveryStory() {

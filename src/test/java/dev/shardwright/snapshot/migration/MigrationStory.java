@@ -127,7 +127,7 @@ final class MigrationStory extends MigrationWorld {
         return MigrationWorkflow.move(resource);
     }
 
-    /** A Migration that has switched is created again, with or without the data of its target. It changes nothing. */
+    /** A Migration that has switched is created again, with or without the data of its target. It only creates a missing Service. */
     private void checkPutBack() {
         isPutBack = true;
         trace("the Migration is put back");
@@ -138,9 +138,11 @@ final class MigrationStory extends MigrationWorld {
         children.restores.clear();
         source.changes.clear();
         boolean usedTarget = pointsToTarget();
+        boolean hadService = service.isPresent();
         putBackAtRandom(this::migrate);
+        boolean redirected = hadService ? usedTarget != pointsToTarget() : service.isPresent() && !pointsToTarget();
         if (move() != Cutover.Move.RollBack
-                && (!children.restores.isEmpty() || !source.changes.isEmpty() || usedTarget != pointsToTarget())) {
+                && (!children.restores.isEmpty() || !source.changes.isEmpty() || redirected)) {
             violations.add("the Migration was put back, and has changed something");
         }
     }
@@ -270,8 +272,9 @@ final class MigrationStory extends MigrationWorld {
 
     @Override
     public void apply(Service next) {
+        boolean isMadeAgain = isPutBack && service.isEmpty();
         super.apply(next);
-        if (next.getSpec().getExternalName().startsWith("new")) {
+        if (!isMadeAgain && next.getSpec().getExternalName().startsWith("new")) {
             checkBeforeSwitch("the Service");
         }
     }
