@@ -131,19 +131,18 @@ class C03MigrationTest {
 
         resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Wait"));
         Waiting.until(
-                "the application's Service",
-                SOON,
-                () -> resources.state(Migration.class, "up", ""),
-                () -> serviceTarget(namespace).startsWith("old-http"));
+                "the application's Service", SOON, () -> resources.state(Migration.class, "up", ""), () -> namespace
+                        .externalName("search")
+                        .startsWith("old-http"));
         try (MovingWriter writer =
-                new MovingWriter(() -> serviceTarget(namespace).startsWith("old") ? before : after, "orders")) {
+                new MovingWriter(() -> namespace.externalName("search").startsWith("old") ? before : after, "orders")) {
             resources.await(Migration.class, "up", "Copied", "True", "Verified", SOON);
             int copied = writer.acknowledged();
             assertThat(copied).as("written while it was copied").isPositive();
             operator.killAndAwaitNext();
             resources.apply("Migration", "up", spec.formatted(namespace.name(), SharedFolder.PATH, "Proceed"));
             resources.await(Migration.class, "up", "Succeeded", "True", "Switched", SOON);
-            assertThat(serviceTarget(namespace))
+            assertThat(namespace.externalName("search"))
                     .isEqualTo(namespace.cluster("new").serviceName());
             MigrationStatus end = status(resources, "up");
             assertThat(end.catchUp().round()).as("rounds before the block").isPositive();
@@ -166,26 +165,14 @@ class C03MigrationTest {
                     .formatted(writer.acknowledged(), switched));
             figures.record("migration-live-documents", writer.acknowledged());
         }
-        series.assertWorks(serviceTarget(namespace).startsWith("old") ? from : to, "orders");
+        series.assertWorks(namespace.externalName("search").startsWith("old") ? from : to, "orders");
         resources.delete(Migration.class, "up", QUICKLY);
-        assertThat(serviceTarget(namespace)).as("the Service stays").startsWith("new-http");
+        assertThat(namespace.externalName("search")).as("the Service stays").startsWith("new-http");
     }
 
     private static void createIndex(Elastic api, String index, int documents) {
         api.send("PUT", "/" + index, "{\"settings\":{\"number_of_replicas\":0,\"refresh_interval\":\"7s\"}}");
         api.index(index, documents);
-    }
-
-    /** The external name that the application's Service points to. */
-    private static String serviceTarget(TestNamespace namespace) {
-        return namespace
-                .client()
-                .services()
-                .inNamespace(namespace.name())
-                .withName("search")
-                .require()
-                .getSpec()
-                .getExternalName();
     }
 
     /** A Secret for access to the cluster: the credentials, the only URL that they are valid for, and the CA. */

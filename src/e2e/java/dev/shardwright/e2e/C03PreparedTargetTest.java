@@ -66,14 +66,7 @@ class C03PreparedTargetTest {
 
     private void awaitSwitch() {
         resources.await(Migration.class, "move", "Succeeded", "True", "Switched", SOON);
-        assertThat(namespace
-                        .client()
-                        .services()
-                        .inNamespace(namespace.name())
-                        .withName("search")
-                        .require()
-                        .getSpec()
-                        .getExternalName())
+        assertThat(namespace.externalName("search"))
                 .isEqualTo(namespace.cluster("new").serviceName());
     }
 

@@ -8,6 +8,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
+import dev.shardwright.e2e.harness.OfficialImage;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
@@ -16,7 +17,6 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,15 +94,10 @@ class RepositoryStopsNoNodeTest {
     @Test
     @DisplayName("No repository stops a node: it restarts after the Azure repository of its settings was deleted")
     void azureRepositoryDeleted(TestNamespaces namespaces, Operator operator) {
+        OfficialImage.requireFor("the module repository-azure");
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("azure-deleted");
         Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();
-        Assumptions.assumeTrue(
-                cluster.elastic()
-                        .get("/_nodes/plugins")
-                        .findValuesAsText("name")
-                        .contains("repository-azure"),
-                "needs the module repository-azure of the official image");
         ClusterManifest manifest = ClusterManifest.load("single")
                 .put(
                         "/config",

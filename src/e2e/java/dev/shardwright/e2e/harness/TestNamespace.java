@@ -144,6 +144,16 @@ public final class TestNamespace implements AutoCloseable {
         return Serialization.unmarshal(cluster.toString(), GenericKubernetesResource.class);
     }
 
+    /** The name that a Service of the type ExternalName points to. */
+    public String externalName(String service) {
+        return client.services()
+                .inNamespace(name)
+                .withName(service)
+                .require()
+                .getSpec()
+                .getExternalName();
+    }
+
     /** The decoded value of a key in a Secret. */
     public String secret(String secret, String key) {
         String encoded = client.secrets()
