@@ -94,7 +94,7 @@ browser: ## Installs Chromium for the tests of the console, if there is no brows
 .PHONY: screenshots
 screenshots: kube ## Writes the images of the console in docs/images
 	@dev/require-browser --font
-	@$(MVN) test -Dtest='O02ConsoleTest#everyViewFitsTheScreen' -Dconsole.screenshots=true
+	@$(MVN) test -Dtest='ConsoleTest#everyViewFitsTheScreen' -Dconsole.screenshots=true
 
 .PHONY: crds
 crds: ## Generates deploy/crds, docs/reference.md, deploy/argocd, the reasons in docs/reasons.md, and parts of the kubectl plugin

@@ -1,7 +1,7 @@
 package dev.shardwright.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;

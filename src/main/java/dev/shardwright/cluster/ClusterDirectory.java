@@ -1,7 +1,7 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.api.snapshot.HasCluster;
-import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.api.HasCluster;
+import dev.shardwright.elasticsearch.target.Target;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;

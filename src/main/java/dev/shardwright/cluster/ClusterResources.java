@@ -1,8 +1,8 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.snapshot.HasCluster;
-import dev.shardwright.kubernetes.InformerConfigurations;
+import dev.shardwright.api.HasCluster;
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;

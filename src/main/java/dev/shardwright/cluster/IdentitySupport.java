@@ -6,7 +6,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.WebIdentityPod;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

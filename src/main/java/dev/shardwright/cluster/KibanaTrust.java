@@ -2,11 +2,11 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaStatus;
-import dev.shardwright.elasticsearch.Target;
-import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import dev.shardwright.cluster.plan.QuantityNotation;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.status.ProgressWatch;
 import dev.shardwright.cluster.status.ReconcileResult;
-import dev.shardwright.kubernetes.ApplyFailure;
+import dev.shardwright.kubernetes.errors.ApplyFailure;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.SecureSettingsReload;
 import dev.shardwright.cluster.plan.VolumeResize;
 import dev.shardwright.cluster.status.ReconcileResult;
-import dev.shardwright.kubernetes.ApplyFailure;
+import dev.shardwright.kubernetes.errors.ApplyFailure;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.ArrayList;

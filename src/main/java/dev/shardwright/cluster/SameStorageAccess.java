@@ -5,8 +5,8 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterSpecBuilder;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.cluster.resources.AzureClients;
-import dev.shardwright.cluster.resources.TemplateOverlay;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import java.util.Map;
 import java.util.Set;
 

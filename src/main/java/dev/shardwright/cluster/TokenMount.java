@@ -2,8 +2,8 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.resources.PodPaths;
-import dev.shardwright.cluster.resources.TemplateOverlay;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import java.util.List;
 import java.util.Map;
 

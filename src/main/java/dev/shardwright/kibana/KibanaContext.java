@@ -2,12 +2,12 @@ package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.certificates.CertificateChecks;
-import dev.shardwright.kubernetes.Applier;
-import dev.shardwright.kubernetes.KubernetesApi;
-import dev.shardwright.kubernetes.LabelledObjects;
-import dev.shardwright.kubernetes.NamedSecrets;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
-import dev.shardwright.snapshot.reconcile.StartupGracePeriod;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.kubernetes.apply.Applier;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
+import dev.shardwright.kubernetes.cache.LabelledObjects;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**

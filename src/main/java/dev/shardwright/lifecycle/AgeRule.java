@@ -1,7 +1,7 @@
 package dev.shardwright.lifecycle;
 
 import dev.shardwright.api.lifecycle.IndexAge;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.elasticsearch.ClusterCapacity;
-import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.LifecycleApi.IndexSegments;
-import dev.shardwright.elasticsearch.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.index.LifecycleApi.IndexSegments;
 import java.util.Optional;
 
 /** Changes indices only while the cluster has nothing else to do. */

@@ -1,7 +1,7 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.Counted;

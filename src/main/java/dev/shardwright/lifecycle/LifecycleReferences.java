@@ -2,7 +2,7 @@ package dev.shardwright.lifecycle;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterResolver;
 import java.util.Optional;
 
 /** What an IndexLifecycle needs from Kubernetes. */

@@ -1,7 +1,7 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.util.Optional;
 
 /** Never changes an index that Elasticsearch or OpenSearch manages itself. */

@@ -1,6 +1,6 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.shardwright.operator;
 
 import dev.shardwright.command.PlanCommand;
-import dev.shardwright.elasticsearch.HttpProxies;
+import dev.shardwright.elasticsearch.network.HttpProxies;
 import dev.shardwright.kubernetes.ClusterDomain;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;

@@ -1,6 +1,6 @@
 package dev.shardwright.workflow;
 
-import dev.shardwright.kubernetes.ApiErrors;
+import dev.shardwright.kubernetes.errors.ApiErrors;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;

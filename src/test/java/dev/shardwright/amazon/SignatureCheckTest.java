@@ -19,7 +19,7 @@ class SignatureCheckTest {
     private static final String DATE = "20150830T123600Z";
 
     @ParameterizedTest(name = "{0}")
-    @DisplayName("F5 signatures: the published test suite")
+    @DisplayName("signatures: the published test suite")
     @CsvSource(
             nullValues = "-",
             value = {
@@ -47,7 +47,7 @@ class SignatureCheckTest {
     }
 
     @Test
-    @DisplayName("F5 signatures: the example of the documentation, step by step")
+    @DisplayName("signatures: the example of the documentation, step by step")
     void documentation() {
         Map<String, List<String>> headers = new LinkedHashMap<>();
         headers.put("content-type", List.of("application/x-www-form-urlencoded; charset=utf-8"));

@@ -16,7 +16,7 @@ class FromOtherChartsTest {
     private static final Pattern CODE = Pattern.compile("`([a-zA-Z.\\[\\]]+)`");
 
     @Test
-    @DisplayName("F1 docs/from-other-charts.md names fields that exist")
+    @DisplayName("docs/from-other-charts.md names fields that exist")
     void fieldsExist() throws IOException {
         String reference = Files.readString(DOCS.resolve("reference.md"));
         String page = Files.readString(DOCS.resolve("from-other-charts.md"));

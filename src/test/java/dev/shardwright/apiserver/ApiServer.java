@@ -2,7 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.shardwright.kubernetes.ClientJson;
+import dev.shardwright.kubernetes.json.ClientJson;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

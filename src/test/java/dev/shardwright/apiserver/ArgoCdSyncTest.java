@@ -32,7 +32,7 @@ class ArgoCdSyncTest extends OperatorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"annotation", "label"})
-    @DisplayName("O4 with the real Argo CD, everything stays Synced and no volume is lost")
+    @DisplayName("with the real Argo CD, everything stays Synced and no volume is lost")
     void allIsSyncedAndNoVolumeIsLost(String tracking) throws Exception {
         createRepository();
         try (ArgoCd argo = new ArgoCd(server, Path.of(System.getProperty("argocd.home")), folder, tracking)) {

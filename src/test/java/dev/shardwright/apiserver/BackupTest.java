@@ -2,7 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -11,12 +11,12 @@ import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.actions.SecureSettingsLoader;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
-import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.kubernetes.ClientKubernetesApi;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -263,7 +263,7 @@ class ChangesApiServerTest extends OperatorTest {
                             InstantSource.system())
                     .load(change, settings, List.of(asked), node -> {
                         reloaded.add(node);
-                        return new Reply.Answer<>(new ElasticsearchApi.Done());
+                        return new Reply.Answer<>(new Done());
                     });
             assertThat(client.resource(pod).get().getMetadata().getAnnotations().get(Labels.LOADED_CHANGE))
                     .isEqualTo(asked.equals(pod) ? change.mark() : null);

@@ -49,7 +49,7 @@ class CompanyPoliciesTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("F1 U10 spec.metadata sets a required label on every object, and a change restarts no pod")
+    @DisplayName("spec.metadata sets a required label on every object, and a change restarts no pod")
     void everyObjectHasTheLabel() {
         client.load(stream()).create();
         patiently().untilAsserted(() -> assertThatThrownBy(() -> client.resource(new ConfigMapBuilder()

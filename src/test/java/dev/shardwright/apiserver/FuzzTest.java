@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
  * Creates random, unusual resources in batches, with {@code create} and with server-side apply.
  * {@code make fuzz RUNS=20000 SEED=7} creates more of them.
  */
-@DisplayName("E1 fuzzing")
+@DisplayName("fuzzing")
 class FuzzTest extends OperatorTest {
     private static final int RUNS = Integer.getInteger("fuzz.runs", 200);
     private static final long SEED = Long.getLong("fuzz.seed", 1);
@@ -103,8 +103,7 @@ class FuzzTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName(
-            "E1 after every 100 random resources a new cluster is reconciled, nothing loops, no exception is logged")
+    @DisplayName("after every 100 random resources a new cluster is reconciled, nothing loops, no exception is logged")
     void nothingThatIsAcceptedHarmsTheOperator() {
         System.out.println("fuzz.seed=" + SEED + " fuzz.runs=" + RUNS);
         SpecGenerator generator = new SpecGenerator(SEED, search.url());

@@ -85,7 +85,7 @@ class HelmChartTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
-    @DisplayName("O5 the Helm chart installs the same objects as kustomize")
+    @DisplayName("the Helm chart installs the same objects as kustomize")
     void theDefaultsInstallTheSameAsKustomize(int version) throws IOException {
         Map<String, JsonNode> expected =
                 objects(server.kubectl("kustomize", "deploy/manifests").output());
@@ -250,7 +250,7 @@ class HelmChartTest {
     /** The CRDs of the tests were not installed by Helm, as after a change from kustomize to Helm. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
-    @DisplayName("O5 installed, upgraded and removed with Helm: clusters and CRDs stay")
+    @DisplayName("installed, upgraded and removed with Helm: clusters and CRDs stay")
     void clustersSurviveTheRemovalOfTheOperator(int version) {
         String namespace = server.newNamespace();
         succeed(version, "install", "shardwright", chart, "-n", namespace, "--take-ownership");

@@ -8,7 +8,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kibana.plan.KeysRule;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -286,7 +286,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
     }
 
-    /** K5: the status explains the problem, and running pods do not change. */
+    /** The status explains the problem, and running pods do not change. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

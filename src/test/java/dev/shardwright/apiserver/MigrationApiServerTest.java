@@ -9,7 +9,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -128,9 +128,8 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName(
-            "E8 a Migration whose Secret is deleted first, by foreground deletion, while the source does not answer,"
-                    + " is kept until a later operator has unblocked the source")
+    @DisplayName("a Migration whose Secret is deleted first, by foreground deletion, while the source does not answer,"
+            + " is kept until a later operator has unblocked the source")
     void theSourceIsUnblockedWhateverIsDeletedFirst() {
         load("apiVersion: v1\nkind: Secret\nmetadata: {name: login, namespace: " + namespace
                 + "}\nstringData: {username: u, password: p, url: '" + source.url() + "'}");
@@ -158,7 +157,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E8 force-delete while the source does not answer: an event names the blocked indices and the request"
+    @DisplayName("force-delete while the source does not answer: an event names the blocked indices and the request"
             + " that unblocks them")
     void forceDeleteReportsTheBlockedIndices() {
         migrate("cutover: {move: Wait}");
@@ -181,7 +180,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E8 the Service, not the phase, decides whether the source of a deleted Migration is unblocked")
+    @DisplayName("the Service, not the phase, decides whether the source of a deleted Migration is unblocked")
     void theServiceDecidesWhetherTheSourceIsUnblocked() {
         assumeFalse(targetHost.equals("localhost"), "this host has no name other than localhost");
         migrate("cutover: {move: Wait, service: {name: search}}");
@@ -204,7 +203,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("E8 a Migration whose source is a deleted ElasticCluster is deleted after the volumes are deleted")
+    @DisplayName("a Migration whose source is a deleted ElasticCluster is deleted after the volumes are deleted")
     void aSourceThatIsGoneWithItsVolumesIsNotWaitedFor() {
         load("""
                 apiVersion: v1

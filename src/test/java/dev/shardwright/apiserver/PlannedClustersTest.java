@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The manifests of {@code plan -o yaml} can be applied as they are. */
 class PlannedClustersTest {
-    @ParameterizedTest(name = "P1 manifest of plan {0}")
+    @ParameterizedTest(name = "manifest of plan {0}")
     @CsvSource(delimiter = '|', textBlock = """
             --daily 100GB --retention 30d --node-disk 2TB                                | 3 5 2T 12G 6G
             --daily 1GB --retention 36mo --index-period month --node-disk 2TB            | 3 2T 22G 11G

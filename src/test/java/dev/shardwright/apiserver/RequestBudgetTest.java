@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Limits the number of requests that the operator sends. These counts do not depend on the machine. No controllers run
  * here, so a cluster gets StatefulSets but no pods.
  */
-@DisplayName("D2 requests to the Kubernetes API")
+@DisplayName("requests to the Kubernetes API")
 class RequestBudgetTest extends OperatorTest {
     private static final int CLUSTERS = 10;
 
@@ -25,7 +25,7 @@ class RequestBudgetTest extends OperatorTest {
     private static final int READS_PER_CLUSTER = 19;
 
     @Test
-    @DisplayName("D2 a new cluster: at most 20 writes, each object once, one event; each name is checked first")
+    @DisplayName("a new cluster: at most 20 writes, each object once, one event; each name is checked first")
     void aNewClusterCostsFewRequests() {
         long mark = server.auditLog().mark();
         List<String> names = createAll();
@@ -55,7 +55,7 @@ class RequestBudgetTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("D2 nothing to do: 0 writes and 0 reads in a reconcile, whichever object triggers it")
+    @DisplayName("nothing to do: 0 writes and 0 reads in a reconcile, whichever object triggers it")
     void aReconcileWithNothingToDoCostsNoRequest() {
         List<String> names = createAll();
         settle();
@@ -71,7 +71,7 @@ class RequestBudgetTest extends OperatorTest {
     }
 
     @Test
-    @DisplayName("D2 operator restart: 0 writes, and the only reads are the lists that fill the caches")
+    @DisplayName("operator restart: 0 writes, and the only reads are the lists that fill the caches")
     void aRestartCostsNoWrites() {
         createAll();
         settle();

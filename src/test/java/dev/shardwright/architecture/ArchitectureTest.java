@@ -48,12 +48,13 @@ class ArchitectureTest {
                             "org.apache.hc..",
                             "co.elastic..",
                             "dev.shardwright.workflow..",
+                            "dev.shardwright.elasticsearch.http..",
                             "java.net..",
                             "jakarta..",
                             "io.quarkus..")
                     .or(nameMatching(
                             "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References)"))
-                    .or(resideInAPackage("dev.shardwright.elasticsearch")
+                    .or(resideInAPackage("dev.shardwright.elasticsearch..")
                             .and(DescribedPredicate.describe(
                                     "talk to Elasticsearch",
                                     c -> c.getSimpleName().startsWith("Http")
@@ -128,6 +129,10 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.lifecycle..")
             .layer("snapshot")
             .definedBy("dev.shardwright.snapshot..")
+            .layer("workflow reconcilers")
+            .definedBy("dev.shardwright.workflow.reconcile..")
+            .layer("connection")
+            .definedBy("dev.shardwright.connection..")
             .layer("cluster")
             .definedBy("dev.shardwright.cluster..")
             .layer("command")
@@ -135,7 +140,7 @@ class ArchitectureTest {
             .layer("capacity")
             .definedBy("dev.shardwright.capacity..")
             .layer("workflow")
-            .definedBy("dev.shardwright.workflow..")
+            .definedBy("dev.shardwright.workflow")
             .layer("elasticsearch")
             .definedBy("dev.shardwright.elasticsearch..")
             .layer("certificates")
@@ -151,22 +156,47 @@ class ArchitectureTest {
             .whereLayer("lifecycle")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("snapshot")
-            .mayOnlyBeAccessedByLayers("operator", "kibana", "lifecycle")
+            .mayOnlyBeAccessedByLayers("operator", "lifecycle")
+            .whereLayer("workflow reconcilers")
+            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "snapshot")
+            .whereLayer("connection")
+            .mayOnlyAccessLayers("cluster", "workflow", "elasticsearch", "kubernetes", "api")
             .whereLayer("cluster")
-            .mayOnlyBeAccessedByLayers("operator", "kibana", "lifecycle", "snapshot")
+            .mayOnlyAccessLayers("capacity", "elasticsearch", "certificates", "kubernetes", "api")
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
+            .whereLayer("command")
+            .mayOnlyAccessLayers("capacity")
             .whereLayer("capacity")
             .mayOnlyBeAccessedByLayers("command", "cluster")
+            .whereLayer("capacity")
+            .mayNotAccessAnyLayer()
             .whereLayer("workflow")
-            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "snapshot", "cluster")
+            .mayOnlyAccessLayers("kubernetes", "api")
             .whereLayer("elasticsearch")
-            .mayOnlyBeAccessedByLayers("operator", "kibana", "lifecycle", "snapshot", "cluster", "workflow")
-            .whereLayer("certificates")
-            .mayOnlyBeAccessedByLayers("kibana", "snapshot", "cluster", "elasticsearch")
+            .mayOnlyAccessLayers("certificates", "kubernetes", "api")
             .whereLayer("kubernetes")
-            .mayOnlyBeAccessedByLayers(
-                    "operator", "kibana", "lifecycle", "snapshot", "cluster", "workflow", "elasticsearch");
+            .mayOnlyAccessLayers("certificates", "api")
+            .whereLayer("certificates")
+            .mayNotAccessAnyLayer();
+
+    /** It creates Snapshot resources before an upgrade, as a user does. */
+    @ArchTest
+    static final ArchRule kibanaDoesNotUseTheCodeOfSnapshots = noClasses()
+            .that()
+            .resideInAPackage("dev.shardwright.kibana..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.shardwright.snapshot..");
+
+    /** Other code uses the interfaces, such as ElasticsearchApi and DataApi, which tests replace. */
+    @ArchTest
+    static final ArchRule theTransportIsInternalToTheClient = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.shardwright.elasticsearch..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.shardwright.elasticsearch.http..", "dev.shardwright.elasticsearch.aws..");
 
     @ArchTest
     static final ArchRule apiHasOnlyTypesOfResources = classes()
@@ -185,7 +215,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheClientSendsRequestsToElasticsearch = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.shardwright.elasticsearch")
+            .resideOutsideOfPackage("dev.shardwright.elasticsearch..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("co.elastic..", "org.apache.hc..impl..");
@@ -203,7 +233,11 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule snapshotsUseNoInternalsOfClusters = noClasses()
             .that()
-            .resideInAnyPackage("dev.shardwright.snapshot..", "dev.shardwright.lifecycle..")
+            .resideInAnyPackage(
+                    "dev.shardwright.snapshot..",
+                    "dev.shardwright.lifecycle..",
+                    "dev.shardwright.connection..",
+                    "dev.shardwright.workflow..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.shardwright.cluster.*..");

@@ -10,7 +10,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.kubernetes.DeploymentHealth;
+import dev.shardwright.kubernetes.status.DeploymentHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class ArgoCdTest {
 
     @ParameterizedTest
     @MethodSource("healthTests")
-    @DisplayName("O4 Argo CD shows the health of all kinds")
+    @DisplayName("Argo CD shows the health of all kinds")
     void health(JsonNode test) throws Exception {
         Path folder = SCRIPTS.resolve("_");
         JsonNode resource = read(folder.resolve(test.get("inputPath").asText()));
@@ -137,7 +137,7 @@ class ArgoCdTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ElasticCluster", "Kibana"})
-    @DisplayName("O4 Argo CD restarts, pauses and resumes")
+    @DisplayName("Argo CD restarts, pauses and resumes")
     void actions(String kind) throws Exception {
         Path folder = SCRIPTS.resolve(kind).resolve("actions");
         JsonNode tests = read(folder.resolve("action_test.yaml"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.cluster.security.PasswordHash;
 import dev.shardwright.cluster.security.PasswordHash.InvalidPasswordException;
-import dev.shardwright.cluster.security.Passwords;
+import dev.shardwright.kubernetes.secrets.Passwords;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusReport;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** P5: CapacityAtRisk appears when disks fill up and disappears when they grow. Small differences do not change it. */
+/** CapacityAtRisk appears when disks fill up and disappears when they grow. Small differences do not change it. */
 class CapacityWatchTest {
     private static final long MIB = 1 << 20;
 
@@ -79,7 +79,7 @@ class CapacityWatchTest {
     }
 
     @Test
-    @DisplayName("P5 the shards of a lost node must fit, with a margin before the condition is removed")
+    @DisplayName("the shards of a lost node must fit, with a margin before the condition is removed")
     void lossOfANode() {
         assertThat(after(hours(0), 5)).isEmpty();
         Condition atRisk = after(hours(1), 4).orElseThrow();
@@ -146,7 +146,7 @@ class CapacityWatchTest {
     }
 
     @Test
-    @DisplayName("P5 full disks are reported once, two weeks in advance")
+    @DisplayName("full disks are reported once, two weeks in advance")
     void disksFillUp() {
         // 20 of 60 MiB are used, and 1 MiB more each day: 31 days are left.
         Consumer<Answer> fewShards = answer -> answer.shards("logs/0: es-data-0 es-data-1");

@@ -10,7 +10,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ReconcileResult;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

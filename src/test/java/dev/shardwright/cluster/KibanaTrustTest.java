@@ -3,7 +3,7 @@ package dev.shardwright.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.target.Target;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;

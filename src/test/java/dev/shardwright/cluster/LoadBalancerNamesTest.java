@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** elastic/cloud-on-k8s #4522. */
-@DisplayName("F1 U19 the address of the load balancer is in the HTTP certificate")
+@DisplayName("the address of the load balancer is in the HTTP certificate")
 class LoadBalancerNamesTest {
     private static final Service SERVICE = new ServiceBuilder()
             .withNewStatus()

@@ -1,7 +1,7 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.elasticsearch.ShardCopy;
-import dev.shardwright.elasticsearch.ShardCopy.State;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.resources.PodInputs;
-import dev.shardwright.cluster.resources.TemplateOverlay;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -29,7 +29,7 @@ class PlanCommandTest {
     private record Result(int exitCode, String output, String errors) {}
 
     @Test
-    @DisplayName("P1 daily analytics: 100 GB a day for 30 days")
+    @DisplayName("daily analytics: 100 GB a day for 30 days")
     void dailyAnalytics() throws IOException {
         JsonNode plan = json("--daily 100GB --retention 30d --replicas 1 --node-disk 2TB");
 
@@ -58,7 +58,7 @@ class PlanCommandTest {
     }
 
     @Test
-    @DisplayName("P1 long retention: a second replica fits, and 81 % with one node lost is above the rule")
+    @DisplayName("long retention: a second replica fits, and 81 % with one node lost is above the rule")
     void longRetention() throws IOException {
         JsonNode plan = json("--daily 1GB --retention 36mo --index-period month --replicas 1 --node-disk 2TB");
 
@@ -89,7 +89,7 @@ class PlanCommandTest {
     }
 
     @Test
-    @DisplayName("P1 search engine: 500 GB in shards of 25 GB")
+    @DisplayName("search engine: 500 GB in shards of 25 GB")
     void searchEngine() throws IOException {
         JsonNode plan = json("--search-size 500GB --shard-size 25GB --replicas 1 --node-memory 64GB --heap 30GB");
 

@@ -3,9 +3,23 @@ package dev.shardwright.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.amazon.AmazonDomain;
-import dev.shardwright.elasticsearch.AwsAuthentication.Keys;
-import dev.shardwright.elasticsearch.Outcome.Refused;
-import dev.shardwright.elasticsearch.Reply.Failure;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Outcome.Refused;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.aws.AwsSignature;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.AwsAuthentication;
+import dev.shardwright.elasticsearch.target.AwsAuthentication.Keys;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,11 +104,11 @@ class AmazonDomainTest {
     }
 
     @Test
-    @DisplayName("F5 signatures: every kind of request is signed as Amazon calculates it, with its body")
+    @DisplayName("signatures: every kind of request is signed as Amazon calculates it, with its body")
     void everyRequest() {
         try (HttpData api = as(keys("AKIA", "secret"))) {
             assertThat(api.putRepository("from amazon+ü", "s3", WITH_ROLE).asOptional())
-                    .contains(new Outcome.Accepted<>(new ElasticsearchApi.Done()));
+                    .contains(new Outcome.Accepted<>(new Done()));
             api.identity();
             api.indices(List.of("logs-*", "-logs-1", "<orders-{now/d}>"));
             api.shardStates(List.of("a", "b'(c)!~$&;=:@", "ä 日本"));
@@ -113,7 +127,7 @@ class AmazonDomainTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @DisplayName("F5 refusals: Amazon's own errors are explained, with a solution")
+    @DisplayName("refusals: Amazon's own errors are explained, with a solution")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -151,7 +165,7 @@ class AmazonDomainTest {
     }
 
     @Test
-    @DisplayName("U3: with a password, a role cannot be passed on; the message says what to put into the Secret")
+    @DisplayName("with a password, a role cannot be passed on; the message says what to put into the Secret")
     void password() {
         try (HttpData api = as(new Authentication.Basic("admin", "pw"))) {
             assertThat(failure(api.putRepository("r", "s3", WITH_ROLE)).message())
@@ -161,7 +175,7 @@ class AmazonDomainTest {
     }
 
     @Test
-    @DisplayName("F5 identities: a role is assumed with keys, or with the web identity of the operator's pod")
+    @DisplayName("identities: a role is assumed with keys, or with the web identity of the operator's pod")
     void roles() {
         Keys keys = new Keys("AKIA", "secret", Optional.empty());
         for (Optional<Keys> with : List.of(Optional.of(keys), Optional.<Keys>empty())) {
@@ -185,11 +199,10 @@ class AmazonDomainTest {
     }
 
     @Test
-    @DisplayName(
-            "F5 domains: a request that a domain does not offer is refused, and is not retried like a wrong password")
+    @DisplayName("domains: a request that a domain does not offer is refused, and is not retried like a wrong password")
     void unsupported() {
         try (HttpData api = as(keys("AKIA", "secret"))) {
-            Reply<Outcome<ElasticsearchApi.Done>> reply = api.putRepository("cs-automated", "s3", Map.of());
+            Reply<Outcome<Done>> reply = api.putRepository("cs-automated", "s3", Map.of());
             assertThat(reply.asOptional()).get().isInstanceOfSatisfying(Refused.class, refused -> assertThat(
                             refused.error().reason())
                     .isEqualTo("Amazon's service does not allow this request"));
@@ -199,7 +212,7 @@ class AmazonDomainTest {
     /** A backup without the missing indices would look complete. */
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({"orders, false", ".ds-orders-000001, false", ".opendistro_security, true"})
-    @DisplayName("F5 domains: only system indices may be missing in the settings that a user can see")
+    @DisplayName("domains: only system indices may be missing in the settings that a user can see")
     void indicesThatAUserCannotSee(String missing, boolean isFine) {
         String settings = "{\"logs\":{\"settings\":{\"index.uuid\":\"u\",\"index.version.created\":\"7100299\","
                 + "\"index.number_of_shards\":\"2\",\"index.number_of_replicas\":\"1\"}}}";
@@ -213,7 +226,7 @@ class AmazonDomainTest {
     }
 
     @Test
-    @DisplayName("F5 domains: the settings of indices are read although the cluster state lacks them")
+    @DisplayName("domains: the settings of indices are read although the cluster state lacks them")
     void hiddenSettings() {
         cluster.answers(exchange -> {
             String path = exchange.getRequestURI().getPath();
@@ -243,7 +256,7 @@ class AmazonDomainTest {
     }
 
     @Test
-    @DisplayName("F5 domains: a repository whose settings the domain hides can be read")
+    @DisplayName("domains: a repository whose settings the domain hides can be read")
     void automated() {
         cluster.answers(200, "{\"cs-automated-enc\":{\"type\":\"s3\"}}");
         try (HttpData api = as(keys("AKIA", "secret"))) {

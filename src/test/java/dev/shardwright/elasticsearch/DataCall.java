@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -3,9 +3,12 @@ package dev.shardwright.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
-import dev.shardwright.elasticsearch.Reply.Failure;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.ErrorResponse.NodeError;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +60,7 @@ class DataRefusalsTest extends OneDataServerTest {
         assertThat(error.causes()).contains("access_denied_exception: /snap/tests-9/data-W7.dat");
     }
 
-    /** U2: while a permission is missing, the status names it. */
+    /** While a permission is missing, the status names it. */
     @Test
     void aMissingPermissionIsAFailureWithTheReasonOfTheServer() {
         String reason = "action [indices:admin/refresh] is unauthorized for user [op]";

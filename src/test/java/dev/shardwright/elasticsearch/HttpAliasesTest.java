@@ -3,7 +3,8 @@ package dev.shardwright.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

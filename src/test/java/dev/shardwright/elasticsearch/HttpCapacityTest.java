@@ -2,7 +2,9 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity.Watermark;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

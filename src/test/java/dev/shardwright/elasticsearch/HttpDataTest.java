@@ -2,12 +2,21 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.ServerIdentity.Distribution;
-import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
-import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
-import dev.shardwright.elasticsearch.SnapshotProgress.Files;
-import dev.shardwright.elasticsearch.SnapshotProgress.Stages;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity.Distribution;
+import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
+import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
+import dev.shardwright.elasticsearch.snapshot.SnapshotProgress.Files;
+import dev.shardwright.elasticsearch.snapshot.SnapshotProgress.Stages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

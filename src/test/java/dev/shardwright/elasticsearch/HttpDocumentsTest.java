@@ -2,7 +2,9 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.IndexApi.Documents;
+import dev.shardwright.elasticsearch.index.Document;
+import dev.shardwright.elasticsearch.index.DocumentKey;
+import dev.shardwright.elasticsearch.index.IndexApi.Documents;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

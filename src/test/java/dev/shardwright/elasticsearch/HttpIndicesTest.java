@@ -2,16 +2,25 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.IndexApi.AliasAction;
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.IndexApi.Deletion;
-import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
-import dev.shardwright.elasticsearch.IndexShards.Copy;
-import dev.shardwright.elasticsearch.IndexShards.Unassigned;
-import dev.shardwright.elasticsearch.ShardRecovery.Amount;
-import dev.shardwright.elasticsearch.ShardRecovery.Source;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.IndexShards.Copy;
+import dev.shardwright.elasticsearch.cluster.IndexShards.Unassigned;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery.Amount;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery.Source;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasAction;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.Deletion;
+import dev.shardwright.elasticsearch.index.IndexApi.WriteBlock;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +54,7 @@ class HttpIndicesTest extends OneDataServerTest {
         assertThat(server.sent().getFirst()).startsWith("GET /_cluster/state/metadata/_all?");
     }
 
-    /** U22: the word lists of 90 indices were too large to read. */
+    /** The word lists of 90 indices were too large to read. */
     @Test
     void wordListsInSettingsAreNotRequested() {
         server.answers(200, SnapshotAnswers.INDICES_8_19);

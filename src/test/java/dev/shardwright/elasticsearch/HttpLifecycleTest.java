@@ -2,10 +2,11 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.LifecycleApi.IndexPolicy;
-import dev.shardwright.elasticsearch.LifecycleApi.IndexSegments;
-import dev.shardwright.elasticsearch.LifecycleApi.NewestDate;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.LifecycleApi.IndexPolicy;
+import dev.shardwright.elasticsearch.index.LifecycleApi.IndexSegments;
+import dev.shardwright.elasticsearch.index.LifecycleApi.NewestDate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -2,10 +2,18 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.ClusterState;
-import dev.shardwright.elasticsearch.ElasticsearchApi.NodeCertificate;
-import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.ShardCopy.State;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.ClusterState;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

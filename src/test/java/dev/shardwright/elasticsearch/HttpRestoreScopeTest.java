@@ -2,7 +2,10 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.elasticsearch.index.DocumentKey;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,8 @@ package dev.shardwright.elasticsearch;
 import static dev.shardwright.elasticsearch.DataCall.quick;
 import static dev.shardwright.elasticsearch.DataCall.slow;
 
-import dev.shardwright.elasticsearch.IndexApi.AliasAction;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

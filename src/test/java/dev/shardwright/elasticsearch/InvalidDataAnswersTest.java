@@ -2,6 +2,10 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.elasticsearch.target.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

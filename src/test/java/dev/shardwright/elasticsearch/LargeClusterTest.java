@@ -10,6 +10,8 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.target.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.shardwright.elasticsearch;
 import static dev.shardwright.elasticsearch.DataCall.quick;
 import static dev.shardwright.elasticsearch.DataCall.slow;
 
+import dev.shardwright.elasticsearch.data.DataApi;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,9 +2,14 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.Outcome.Accepted;
-import dev.shardwright.elasticsearch.Outcome.Refused;
-import dev.shardwright.elasticsearch.Reply.Failure;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
+import dev.shardwright.elasticsearch.answer.Outcome.Refused;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.target.Target;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

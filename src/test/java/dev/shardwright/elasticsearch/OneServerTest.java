@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.target.Target;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

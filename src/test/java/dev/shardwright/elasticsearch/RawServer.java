@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.elasticsearch.target.Endpoint;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;

@@ -3,6 +3,9 @@ package dev.shardwright.elasticsearch;
 import static dev.shardwright.elasticsearch.DataCall.quick;
 import static dev.shardwright.elasticsearch.DataCall.slow;
 
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.elasticsearch.target.Target;
 import java.time.Duration;
 
 /** Clients for tests that are not about deadlines. The first request of a run loads hundreds of classes. */

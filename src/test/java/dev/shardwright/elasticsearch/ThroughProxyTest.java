@@ -5,6 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.aws.AwsCredentialsSource;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.network.HttpProxies;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.AwsAuthentication;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

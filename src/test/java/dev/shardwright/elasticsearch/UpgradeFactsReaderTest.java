@@ -2,7 +2,13 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.Deprecations.Issue;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.upgrade.Deprecations;
+import dev.shardwright.elasticsearch.upgrade.Deprecations.Issue;
+import dev.shardwright.elasticsearch.upgrade.UpgradeFacts;
+import dev.shardwright.elasticsearch.upgrade.UpgradeFactsReader;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,13 +1,13 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.elasticsearch.Document;
-import dev.shardwright.elasticsearch.DocumentKey;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.IndexShards;
-import dev.shardwright.elasticsearch.ShardCopy;
-import dev.shardwright.elasticsearch.ShardRecovery;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.index.Document;
+import dev.shardwright.elasticsearch.index.DocumentKey;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
-import dev.shardwright.elasticsearch.SnapshotProgress;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
+import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.workflow.StoppedException;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.List;
@@ -65,7 +66,7 @@ class SupportTest {
 
     /** Argo CD, Helm and similar tools track objects by labels. They would manage any object that has these labels. */
     @Test
-    @DisplayName("F1 U10 objects of a Snapshot have the labels that users gave to it, and no others")
+    @DisplayName("objects of a Snapshot have the labels that users gave to it, and no others")
     void objectsHaveTheLabelsOfTheirOwner() {
         Snapshot snapshot = new Snapshot();
         snapshot.getMetadata().setName("s");

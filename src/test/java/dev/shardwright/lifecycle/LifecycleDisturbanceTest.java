@@ -3,7 +3,7 @@ package dev.shardwright.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
@@ -38,7 +38,6 @@ class LifecycleDisturbanceTest {
         return world;
     }
 
-    /** P3 */
     @ParameterizedTest
     @EnumSource(
             value = RequestOutcome.class,

@@ -3,8 +3,8 @@ package dev.shardwright.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,6 @@ class LifecycleWorkflowTest {
         assertThat(world.operator.requests).as("only a few requests per hour").isLessThan(20 * 7);
     }
 
-    /** P4 */
     @Test
     void deletesNothingThatIsNotInTheSnapshot() {
         FakeIndex old = world.add("app-2024.02.01", 5);

@@ -2,7 +2,7 @@ package dev.shardwright.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.kubernetes.PodStatuses;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -28,44 +28,44 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ScriptedStoriesTest {
     private static final int SEEDS = Stories.outOf(20);
 
-    @ParameterizedTest(name = "E5 {0}")
+    @ParameterizedTest(name = "{0}")
     @EnumSource(
             mode = EnumSource.Mode.MATCH_ANY,
             names = {"PODS_.*", "VOLUMES_.*"})
-    @DisplayName("E5 no volume of another cluster is used, and no node is stopped with shards or a vote")
+    @DisplayName("no volume of another cluster is used, and no node is stopped with shards or a vote")
     void keptVolumesAndOrphanedPods(ScriptedStory story) {
         succeeds(story);
     }
 
-    @ParameterizedTest(name = "E12 {0}")
+    @ParameterizedTest(name = "{0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "MASTERS_.*")
-    @DisplayName("E12 no master can be elected: Stalled reports it, and a corrected spec recovers the cluster")
+    @DisplayName("no master can be elected: Stalled reports it, and a corrected spec recovers the cluster")
     void mastersThatCannotElect(ScriptedStory story) {
         succeeds(story);
     }
 
-    @ParameterizedTest(name = "F1 {0}")
+    @ParameterizedTest(name = "{0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "HELPER_.*")
-    @DisplayName("F1 U4 a broken sidecar container: a corrected spec rolls out, one node at a time")
+    @DisplayName("a broken sidecar container: a corrected spec rolls out, one node at a time")
     void helperThatCannotStart(ScriptedStory story) {
         succeeds(story);
     }
 
     @Test
-    @DisplayName("F1 U10 labels of all objects change without a restart, also while nodes are restarted or removed")
+    @DisplayName("labels of all objects change without a restart, also while nodes are restarted or removed")
     void labelsChange() {
         succeeds(ScriptedStory.LABELS_CHANGED);
     }
 
     @Test
-    @DisplayName("E13 all volume claims are deleted by mistake: each node gets a new volume, and no document is lost")
+    @DisplayName("all volume claims are deleted by mistake: each node gets a new volume, and no document is lost")
     void deletedClaims() {
         succeeds(ScriptedStory.CLAIMS_DELETED);
     }
 
     /** This rule is not a NodeRule. For that reason, mutation-seeds.txt has no line for it. */
     @Test
-    @DisplayName("E5 a guarantee breaks if pods without a StatefulSet are not counted")
+    @DisplayName("a guarantee breaks if pods without a StatefulSet are not counted")
     void orphanedPodsHaveToBeCounted() {
         ReconciliationFactory blind = (credentialsSource, executor) -> new Reconciliation(
                 credentialsSource,

@@ -1,7 +1,7 @@
 package dev.shardwright.e2e.harness;
 
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

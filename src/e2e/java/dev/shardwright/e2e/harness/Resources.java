@@ -1,6 +1,6 @@
 package dev.shardwright.e2e.harness;
 
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.CustomResource;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.ObservedState.ClusterState;
 import dev.shardwright.e2e.harness.ObservedState.NodeState;
 import dev.shardwright.e2e.harness.ObservedState.PodState;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

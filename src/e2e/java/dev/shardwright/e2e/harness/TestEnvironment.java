@@ -1,6 +1,6 @@
 package dev.shardwright.e2e.harness;
 
-import dev.shardwright.kubernetes.ClientJson;
+import dev.shardwright.kubernetes.json.ClientJson;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.List;

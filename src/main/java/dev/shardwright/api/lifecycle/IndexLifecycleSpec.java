@@ -2,10 +2,10 @@ package dev.shardwright.api.lifecycle;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.Copies;
-import dev.shardwright.api.snapshot.ClusterRef;
-import dev.shardwright.api.snapshot.External;
-import dev.shardwright.api.snapshot.HasCluster;
+import dev.shardwright.api.External;
+import dev.shardwright.api.HasCluster;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;

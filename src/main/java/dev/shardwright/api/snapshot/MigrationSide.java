@@ -1,6 +1,9 @@
 package dev.shardwright.api.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.External;
+import dev.shardwright.api.HasCluster;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 

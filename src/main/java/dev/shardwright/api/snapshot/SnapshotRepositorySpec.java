@@ -2,7 +2,10 @@ package dev.shardwright.api.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.Copies;
+import dev.shardwright.api.External;
+import dev.shardwright.api.HasCluster;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;

@@ -2,10 +2,10 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.cluster.resources.PodFiles.PodScript;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.kubernetes.KubernetesApi;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -1,9 +1,9 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.NodeCertificate;
-import dev.shardwright.elasticsearch.Endpoint;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.kubernetes.BackgroundReads;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.kubernetes.cache.BackgroundReads;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

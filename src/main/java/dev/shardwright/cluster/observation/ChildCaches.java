@@ -2,9 +2,9 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.resources.ChildObjects;
-import dev.shardwright.kubernetes.Children;
-import dev.shardwright.kubernetes.LabelledObjects;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.cache.Children;
+import dev.shardwright.kubernetes.cache.LabelledObjects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;

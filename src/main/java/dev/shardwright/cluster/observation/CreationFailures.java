@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.kubernetes.InformerConfigurations;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;

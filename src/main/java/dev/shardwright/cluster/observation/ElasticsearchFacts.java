@@ -1,16 +1,16 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.elasticsearch.AllocationExplanation;
-import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView.Member;
-import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ShardCopy;
-import dev.shardwright.elasticsearch.Shutdowns;
-import dev.shardwright.elasticsearch.WriteBlocks;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
+import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ClusterReadings.Depth;
-import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Statistics;
-import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.Statistics;
+import dev.shardwright.elasticsearch.target.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.elasticsearch.target.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

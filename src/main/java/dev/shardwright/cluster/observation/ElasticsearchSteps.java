@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 

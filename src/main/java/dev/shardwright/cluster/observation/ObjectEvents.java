@@ -1,9 +1,9 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.kubernetes.InformerConfigurations;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventSeries;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,11 +1,11 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.kubernetes.Children;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ordinals;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.cache.Children;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

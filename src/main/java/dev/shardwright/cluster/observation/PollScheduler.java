@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.kubernetes.LogContext;
+import dev.shardwright.kubernetes.reconcile.LogContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.concurrent.Executor;

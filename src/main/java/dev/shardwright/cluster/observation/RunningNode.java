@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.NodeCondition.State;
-import dev.shardwright.elasticsearch.Endpoint;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
-import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Reply.Failure;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;

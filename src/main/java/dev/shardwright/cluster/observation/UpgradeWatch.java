@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Reply.Failure;
-import dev.shardwright.elasticsearch.UpgradeFacts;
-import dev.shardwright.kubernetes.BackgroundReads;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.upgrade.UpgradeFacts;
+import dev.shardwright.kubernetes.cache.BackgroundReads;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

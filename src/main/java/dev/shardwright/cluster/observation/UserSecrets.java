@@ -3,7 +3,7 @@ package dev.shardwright.cluster.observation;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.SecretRef;
-import dev.shardwright.kubernetes.NamedSecrets;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;

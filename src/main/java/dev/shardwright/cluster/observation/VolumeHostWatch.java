@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.kubernetes.BackgroundReads;
+import dev.shardwright.kubernetes.cache.BackgroundReads;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;

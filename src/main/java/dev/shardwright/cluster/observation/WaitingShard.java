@@ -1,9 +1,9 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
-import dev.shardwright.elasticsearch.AllocationExplanation;
-import dev.shardwright.elasticsearch.ElasticsearchApi;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

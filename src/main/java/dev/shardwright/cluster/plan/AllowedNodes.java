@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.AllocationFilters;
-import dev.shardwright.elasticsearch.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.AllocationFilters;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.Collection;

@@ -1,16 +1,16 @@
 package dev.shardwright.cluster.plan;
 
-import static dev.shardwright.elasticsearch.Awareness.HOST;
-import static dev.shardwright.elasticsearch.Awareness.ZONE;
+import static dev.shardwright.elasticsearch.cluster.Awareness.HOST;
+import static dev.shardwright.elasticsearch.cluster.Awareness.ZONE;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.resources.HostAttribute;
-import dev.shardwright.elasticsearch.Awareness;
-import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.Roles;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.Awareness;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.Roles;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

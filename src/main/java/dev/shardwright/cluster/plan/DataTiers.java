@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.AllocationFilters;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.Roles;
+import dev.shardwright.elasticsearch.cluster.AllocationFilters;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.Roles;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

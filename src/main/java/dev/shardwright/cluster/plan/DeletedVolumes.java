@@ -4,7 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;

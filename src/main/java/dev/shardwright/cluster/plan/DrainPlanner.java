@@ -3,7 +3,7 @@ package dev.shardwright.cluster.plan;
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

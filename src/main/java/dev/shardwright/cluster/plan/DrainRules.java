@@ -2,12 +2,12 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
-import dev.shardwright.elasticsearch.Awareness;
-import dev.shardwright.elasticsearch.ClusterCapacity.Watermark;
-import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.Awareness;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity.Watermark;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;

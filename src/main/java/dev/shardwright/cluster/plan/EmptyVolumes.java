@@ -4,7 +4,7 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PrepareReport;
 import dev.shardwright.cluster.observation.VolumeClaims;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -4,7 +4,7 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
-import dev.shardwright.elasticsearch.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,13 +2,13 @@ package dev.shardwright.cluster.plan;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
-import dev.shardwright.elasticsearch.Awareness;
-import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.Roles;
-import dev.shardwright.elasticsearch.ShardCopy;
-import dev.shardwright.elasticsearch.ShardCopy.State;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.cluster.Awareness;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.Roles;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.util.List;
 import java.util.Optional;
 

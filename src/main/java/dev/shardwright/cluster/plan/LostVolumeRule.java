@@ -5,7 +5,7 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.cluster.plan.VolumeReplacement.Phase;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Durations;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PodWait;
-import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Names;
 import java.util.Locale;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.Revision;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

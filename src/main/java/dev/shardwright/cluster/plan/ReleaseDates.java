@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.NavigableMap;

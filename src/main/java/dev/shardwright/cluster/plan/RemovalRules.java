@@ -2,7 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.ShortList;
 import java.util.List;
 import java.util.Optional;

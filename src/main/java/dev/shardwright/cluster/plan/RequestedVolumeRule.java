@@ -3,7 +3,7 @@ package dev.shardwright.cluster.plan;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.plan.VolumeReplacement.Phase;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import java.util.ArrayList;

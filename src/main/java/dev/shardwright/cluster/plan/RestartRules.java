@@ -5,10 +5,10 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Restart;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.ShardCopy;
-import dev.shardwright.elasticsearch.ShardCopy.State;
-import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

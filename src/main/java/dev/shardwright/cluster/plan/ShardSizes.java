@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.util.List;
 import java.util.Optional;
 

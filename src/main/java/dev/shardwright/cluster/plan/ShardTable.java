@@ -3,7 +3,7 @@ package dev.shardwright.cluster.plan;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 import static dev.shardwright.api.NodePlanStatus.Intent.Restart;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

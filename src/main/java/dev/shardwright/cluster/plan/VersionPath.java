@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.plan;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.Optional;
 
 /** The upgrades that Elasticsearch supports. */

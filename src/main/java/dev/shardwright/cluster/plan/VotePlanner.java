@@ -2,8 +2,8 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
-import dev.shardwright.elasticsearch.ClusterView.VotingExclusion;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

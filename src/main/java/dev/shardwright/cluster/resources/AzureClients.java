@@ -2,6 +2,7 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirementBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -46,9 +47,9 @@ public final class DisruptionBudgets {
     public static List<String> pools(PodDisruptionBudget budget) {
         return Stream.ofNullable(budget.getSpec())
                 .flatMap(spec -> Stream.ofNullable(spec.getSelector()))
-                .flatMap(selector -> ProtectedPodFields.each(selector.getMatchExpressions()))
+                .flatMap(selector -> UserContainers.each(selector.getMatchExpressions()))
                 .filter(expression -> Labels.POOL.equals(expression.getKey()))
-                .flatMap(expression -> ProtectedPodFields.each(expression.getValues()))
+                .flatMap(expression -> UserContainers.each(expression.getValues()))
                 .toList();
     }
 

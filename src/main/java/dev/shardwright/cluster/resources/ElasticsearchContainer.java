@@ -1,9 +1,10 @@
 package dev.shardwright.cluster.resources;
 
-import static dev.shardwright.cluster.resources.ProtectedPodFields.each;
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -2,15 +2,16 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import java.util.List;
 import java.util.TreeMap;
 
 /** The elasticsearch.yml of a pool: the entries of the user, then those of the operator, which the user cannot set. */
-final class ElasticsearchYml {
+public final class ElasticsearchYml {
 
     private ElasticsearchYml() {}
 
-    static String of(ElasticCluster cluster, NodePool pool) {
+    public static String of(ElasticCluster cluster, NodePool pool) {
         TreeMap<String, Object> settings = new TreeMap<>();
         settings.putAll(YmlSettings.flatten(cluster.getSpec().config()));
         settings.putAll(YmlSettings.flatten(pool.config()));

@@ -3,9 +3,10 @@ package dev.shardwright.cluster.resources;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -115,7 +116,7 @@ final class EnvironmentSettings {
     /** Whether a variable can allow pods of a template to form a cluster. */
     static boolean canFormCluster(PodTemplateSpec template) {
         Map<String, String> found = elasticsearch(template)
-                .flatMap(c -> ProtectedPodFields.each(c.getEnv()))
+                .flatMap(c -> UserContainers.each(c.getEnv()))
                 .filter(e -> isBootstrapSetting(e.getName()))
                 .collect(toMap(EnvVar::getName, EnvironmentSettings::text, (one, other) -> other));
         return !found.equals(harmless(template).stream().collect(toMap(EnvVar::getName, EnvironmentSettings::text)));
@@ -127,8 +128,8 @@ final class EnvironmentSettings {
      */
     private static List<EnvVar> harmless(PodTemplateSpec template) {
         boolean none = elasticsearch(template)
-                .allMatch(c -> ProtectedPodFields.each(c.getEnvFrom()).findAny().isEmpty()
-                        && ProtectedPodFields.each(c.getEnv()).noneMatch(e -> isBootstrapSetting(e.getName())));
+                .allMatch(c -> UserContainers.each(c.getEnvFrom()).findAny().isEmpty()
+                        && UserContainers.each(c.getEnv()).noneMatch(e -> isBootstrapSetting(e.getName())));
         if (none) {
             return List.of();
         }
@@ -144,8 +145,7 @@ final class EnvironmentSettings {
     }
 
     private static Stream<Container> elasticsearch(PodTemplateSpec template) {
-        return ProtectedPodFields.each(template.getSpec().getContainers())
-                .filter(c -> Names.CONTAINER.equals(c.getName()));
+        return UserContainers.each(template.getSpec().getContainers()).filter(c -> Names.CONTAINER.equals(c.getName()));
     }
 
     private static boolean isBootstrapSetting(String variable) {

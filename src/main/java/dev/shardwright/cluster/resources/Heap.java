@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.NodePool;
-import dev.shardwright.kubernetes.PodTemplateResources;
 import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.pods.PodTemplateResources;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;

@@ -2,7 +2,8 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.elasticsearch.Awareness;
+import dev.shardwright.elasticsearch.cluster.Awareness;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.NodePool;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 

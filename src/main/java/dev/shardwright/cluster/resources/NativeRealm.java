@@ -2,7 +2,8 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.shardwright.cluster.resources;
 /** Paths in a pod. The prepare script uses the same paths. */
 public final class PodPaths {
     static final String HOME = "/usr/share/elasticsearch";
-    static final String DATA = HOME + "/data";
+    public static final String DATA = HOME + "/data";
     public static final String CONFIG = HOME + "/config";
     static final String LOGS = HOME + "/logs";
     static final String PLUGINS = HOME + "/plugins";

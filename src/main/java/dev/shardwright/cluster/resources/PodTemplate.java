@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The pod template of a pool, without the podTemplate of the user. */
-final class PodTemplate {
+public final class PodTemplate {
     /** The variable of the prepare container that has placement.zoneKey. */
     static final String ZONE_KEY = "ZONE_KEY";
 
@@ -38,7 +38,7 @@ final class PodTemplate {
 
     private PodTemplate() {}
 
-    static PodTemplateSpec of(
+    public static PodTemplateSpec of(
             ElasticCluster cluster, NodePool pool, String image, String revision, boolean secureSettings) {
         Map<String, String> files = PodFiles.of(cluster, pool);
         PodVolumes volumes = PodVolumes.of(cluster, pool, files.keySet(), secureSettings);

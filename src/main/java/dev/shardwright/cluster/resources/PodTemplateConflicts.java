@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.resources;
 
-import static dev.shardwright.cluster.resources.ProtectedPodFields.each;
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;

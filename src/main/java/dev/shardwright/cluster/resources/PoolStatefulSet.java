@@ -8,6 +8,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.SpecMetadata;
+import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -122,9 +123,9 @@ public final class PoolStatefulSet {
 
     /** The label of Kubernetes nodes from which new pods of a StatefulSet get their zone; empty if they need none. */
     public static Optional<String> zoneKey(StatefulSet set) {
-        return ProtectedPodFields.each(set.getSpec().getTemplate().getSpec().getInitContainers())
+        return UserContainers.each(set.getSpec().getTemplate().getSpec().getInitContainers())
                 .filter(container -> Names.PREPARE_CONTAINER.equals(container.getName()))
-                .flatMap(container -> ProtectedPodFields.each(container.getEnv()))
+                .flatMap(container -> UserContainers.each(container.getEnv()))
                 .filter(variable -> PodTemplate.ZONE_KEY.equals(variable.getName()))
                 .findFirst()
                 .map(EnvVar::getValue);

@@ -1,11 +1,14 @@
 package dev.shardwright.cluster.resources;
 
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
+
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -242,10 +245,5 @@ public final class ProtectedPodFields {
 
     private void overrides(String what, String why) {
         changes.add(what + " overrides a setting of the operator (" + why + "). Remove it");
-    }
-
-    /** In a podTemplate, any value can be null. */
-    static <T> Stream<T> each(List<T> list) {
-        return Stream.ofNullable(list).flatMap(List::stream).filter(Objects::nonNull);
     }
 }

@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.resources;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.List;
 
 /** What the readiness port of Elasticsearch does in each version. A version that cannot be read may have any defect. */

@@ -6,6 +6,8 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
+import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;

@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.resources;
 
-import static dev.shardwright.cluster.resources.ProtectedPodFields.each;
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Lifecycle;

@@ -1,9 +1,10 @@
 package dev.shardwright.cluster.resources;
 
-import static dev.shardwright.cluster.resources.ProtectedPodFields.each;
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.resources;
 
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 
@@ -14,12 +15,12 @@ public final class WebIdentityPod {
     private WebIdentityPod() {}
 
     public static boolean hasToken(PodTemplateSpec template) {
-        return ProtectedPodFields.each(template.getSpec().getVolumes()).anyMatch(v -> VOLUME.equals(v.getName()));
+        return UserContainers.each(template.getSpec().getVolumes()).anyMatch(v -> VOLUME.equals(v.getName()));
     }
 
     public static boolean hasVariable(PodTemplateSpec template, String name) {
         return ElasticsearchContainer.in(template.getSpec()).stream()
-                .flatMap(c -> ProtectedPodFields.each(c.getEnv()))
+                .flatMap(c -> UserContainers.each(c.getEnv()))
                 .anyMatch(variable -> name.equals(variable.getName()));
     }
 
@@ -30,9 +31,8 @@ public final class WebIdentityPod {
     static PodTemplateSpec leaveRoleToWebhook(PodTemplateSpec merged) {
         boolean mayHaveRole = hasVariable(merged, ROLE)
                 || ElasticsearchContainer.in(merged.getSpec()).stream()
-                        .anyMatch(c -> ProtectedPodFields.each(c.getEnvFrom())
-                                .findAny()
-                                .isPresent());
+                        .anyMatch(c ->
+                                UserContainers.each(c.getEnvFrom()).findAny().isPresent());
         if (!hasToken(merged) || mayHaveRole) {
             return merged;
         }

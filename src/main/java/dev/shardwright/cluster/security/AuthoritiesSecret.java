@@ -7,6 +7,7 @@ import dev.shardwright.cluster.security.Authorities.Retired;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.HashMap;

@@ -9,6 +9,7 @@ import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.UserManager.InvalidCredentialsException;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;

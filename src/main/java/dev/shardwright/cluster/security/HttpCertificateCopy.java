@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.SuppliedCertificate;
 import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,6 +3,8 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.LinkedHashMap;
 import java.util.Map;

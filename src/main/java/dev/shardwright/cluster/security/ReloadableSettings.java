@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.security;
 
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
-import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;

@@ -10,6 +10,8 @@ import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafCheck;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.shardwright.cluster.status;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.capacity.CapacityRisk;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.elasticsearch.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 

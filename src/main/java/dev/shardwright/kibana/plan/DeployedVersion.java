@@ -1,6 +1,6 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;

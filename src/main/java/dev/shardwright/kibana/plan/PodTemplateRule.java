@@ -2,10 +2,10 @@ package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
-import dev.shardwright.cluster.resources.TemplateOverlay;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;

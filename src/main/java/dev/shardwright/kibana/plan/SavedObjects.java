@@ -1,7 +1,7 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

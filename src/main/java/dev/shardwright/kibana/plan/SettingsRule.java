@@ -1,8 +1,8 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.RemovedSettings.Removed;
-import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.Optional;
 
 /** The upgrades that Kibana supports, and the clusters with which it works. */

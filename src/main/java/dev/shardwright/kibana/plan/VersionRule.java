@@ -1,10 +1,10 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion.Pods;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState.Answers;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
-import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.Optional;
 import java.util.SortedSet;
 

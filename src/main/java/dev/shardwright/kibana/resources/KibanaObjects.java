@@ -2,11 +2,11 @@ package dev.shardwright.kibana.resources;
 
 import dev.shardwright.api.HttpService;
 import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.cluster.security.SecretData;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

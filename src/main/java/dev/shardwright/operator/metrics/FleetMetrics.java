@@ -2,8 +2,8 @@ package dev.shardwright.operator.metrics;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.ElasticClusterReconciler;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.Statistics;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.Statistics;
 import dev.shardwright.operator.metrics.Column.Row;
 import dev.shardwright.operator.metrics.StatisticsCache.Numbers;
 import io.fabric8.kubernetes.client.CustomResource;

@@ -2,10 +2,10 @@ package dev.shardwright.snapshot.backup;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotStatus;
-import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Sample;

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.backup;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.snapshot.clusters.ErrorText;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 

@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.backup;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.snapshot.verification.Counts;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.Definition;
-import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.definition.Definition;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.snapshot.restore.IndexRenaming;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;

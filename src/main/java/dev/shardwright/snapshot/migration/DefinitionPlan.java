@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.Definition;
-import dev.shardwright.elasticsearch.Definition.Kind;
 import dev.shardwright.elasticsearch.Wildcards;
+import dev.shardwright.elasticsearch.definition.Definition;
+import dev.shardwright.elasticsearch.definition.Definition.Kind;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

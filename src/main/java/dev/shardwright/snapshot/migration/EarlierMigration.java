@@ -3,13 +3,13 @@ package dev.shardwright.snapshot.migration;
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
-import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.snapshot.reconcile.FinishedWorkflow;
+import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
+import dev.shardwright.workflow.reconcile.FinishedWorkflow;
 import java.util.Optional;
 
 /** Finds out from the marks in both clusters whether a Migration has run before, and its status was lost. */

@@ -2,10 +2,10 @@ package dev.shardwright.snapshot.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.api.snapshot.External;
+import dev.shardwright.api.External;
 import dev.shardwright.api.snapshot.MigrationSpec;
-import dev.shardwright.elasticsearch.Definition;
 import dev.shardwright.elasticsearch.Wildcards;
+import dev.shardwright.elasticsearch.definition.Definition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

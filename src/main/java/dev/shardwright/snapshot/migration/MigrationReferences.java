@@ -4,7 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;

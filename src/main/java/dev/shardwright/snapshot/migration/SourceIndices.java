@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.migration;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.selection.Selection;
+import dev.shardwright.elasticsearch.selection.WarmIndices;
 import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.snapshot.selection.Selection;
-import dev.shardwright.snapshot.selection.WarmIndices;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.migration;
 
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
-import dev.shardwright.elasticsearch.BaseUrl;
+import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;

@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
-import dev.shardwright.snapshot.clusters.ErrorText;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.ErrorResponse.NodeError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.RepositoryInfo;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.kubernetes.Digest;
 import java.util.List;
 import java.util.Optional;

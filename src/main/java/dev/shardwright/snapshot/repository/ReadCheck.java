@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.workflow.FailedException;
 import java.time.Instant;
 import java.util.Comparator;

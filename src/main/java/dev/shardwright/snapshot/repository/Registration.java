@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.repository.RepositoryType;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.kubernetes.Digest;
 import java.util.Map;
 import java.util.Objects;

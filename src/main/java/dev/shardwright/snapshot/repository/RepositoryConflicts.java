@@ -2,10 +2,10 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.BaseUrl;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;

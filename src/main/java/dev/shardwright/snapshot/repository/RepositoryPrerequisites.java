@@ -2,11 +2,11 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.RepositoryInfo;
+import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
-import dev.shardwright.kubernetes.NamedSecrets;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.workflow.FailedException;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;

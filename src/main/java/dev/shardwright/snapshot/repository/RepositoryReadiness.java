@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 

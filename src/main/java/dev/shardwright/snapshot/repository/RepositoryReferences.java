@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.IdentitySupport;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterResolver;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Collection;
 import java.util.Optional;

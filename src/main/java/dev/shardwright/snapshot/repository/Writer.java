@@ -2,10 +2,10 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import dev.shardwright.elasticsearch.RepositoryInfo;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.repository.StorageLocation;
-import dev.shardwright.kubernetes.NamedSecrets;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Map;
 import java.util.Optional;

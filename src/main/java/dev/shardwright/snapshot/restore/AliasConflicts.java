@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.IndexList;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ClusterFeatures;
 import dev.shardwright.elasticsearch.Wildcards;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.util.ArrayList;

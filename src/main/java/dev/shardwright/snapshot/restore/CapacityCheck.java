@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ClusterCapacity;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;

@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.IndexList;
-import dev.shardwright.elasticsearch.IndexShards;
-import dev.shardwright.elasticsearch.ShardRecovery;
-import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.verification.Mount;

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.Wildcards;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

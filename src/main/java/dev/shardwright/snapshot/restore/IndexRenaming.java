@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Rename;
-import dev.shardwright.snapshot.selection.MemberNames;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.IndexSupport;
-import dev.shardwright.elasticsearch.ServerIdentity;
+import dev.shardwright.elasticsearch.index.IndexSupport;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.util.List;

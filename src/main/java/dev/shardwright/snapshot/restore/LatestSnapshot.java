@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.workflow.FailedException;
 import java.time.Instant;
 import java.util.Comparator;

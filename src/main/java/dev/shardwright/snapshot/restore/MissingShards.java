@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import java.util.ArrayList;
 import java.util.List;

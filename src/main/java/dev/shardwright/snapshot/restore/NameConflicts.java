@@ -2,9 +2,9 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.kubernetes.Names;
-import dev.shardwright.snapshot.clusters.TargetCluster;
-import dev.shardwright.snapshot.reconcile.Marks;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.PackedJson;
 
 /**

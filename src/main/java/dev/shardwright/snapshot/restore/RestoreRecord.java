@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.restore;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.shardwright.api.snapshot.ClusterRef;
-import dev.shardwright.api.snapshot.External;
-import dev.shardwright.api.snapshot.HasCluster;
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.External;
+import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.PackedJson;
 import io.fabric8.kubernetes.api.model.ConfigMap;

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

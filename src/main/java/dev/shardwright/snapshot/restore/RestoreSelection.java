@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.elasticsearch.SnapshotInfo;
 import dev.shardwright.elasticsearch.Wildcards;
-import dev.shardwright.snapshot.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import java.util.List;

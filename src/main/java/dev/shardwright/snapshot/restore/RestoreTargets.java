@@ -2,8 +2,8 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.snapshot.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.verification.Counts;
 import java.util.HashMap;
 import java.util.List;

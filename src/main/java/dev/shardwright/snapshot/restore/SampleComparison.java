@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Mismatch;
-import dev.shardwright.elasticsearch.Document;
-import dev.shardwright.elasticsearch.DocumentKey;
-import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.snapshot.clusters.ErrorText;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.index.Document;
+import dev.shardwright.elasticsearch.index.DocumentKey;
+import dev.shardwright.elasticsearch.index.IndexApi.Documents;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;

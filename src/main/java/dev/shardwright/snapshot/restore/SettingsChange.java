@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.IndexList;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import java.util.Collections;

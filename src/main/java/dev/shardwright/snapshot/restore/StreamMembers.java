@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.snapshot.selection.MemberNames;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

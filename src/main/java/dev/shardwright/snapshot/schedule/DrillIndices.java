@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.IndexList;
-import dev.shardwright.elasticsearch.ShardRecovery;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.snapshot.clusters.TargetCluster;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.workflow.WaitingException;
 import java.util.ArrayList;
 import java.util.List;

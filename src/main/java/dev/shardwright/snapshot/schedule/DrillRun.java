@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.snapshot.ClusterRef;
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.snapshot.Drill;
 import dev.shardwright.api.snapshot.Rename;
 import dev.shardwright.api.snapshot.RepositoryRef;
@@ -14,11 +14,11 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.Verification;
-import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

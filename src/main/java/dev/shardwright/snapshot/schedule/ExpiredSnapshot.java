@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.workflow.WaitingException;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterResolver;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.snapshot.ClusterRef;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;

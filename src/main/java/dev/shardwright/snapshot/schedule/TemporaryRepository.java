@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.snapshot.ClusterRef;
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.S3Location;
 import dev.shardwright.api.snapshot.SnapshotRepository;

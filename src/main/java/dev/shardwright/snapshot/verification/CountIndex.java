@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.verification;
 
-import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.snapshot.clusters.ErrorText;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

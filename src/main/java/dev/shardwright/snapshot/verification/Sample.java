@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.verification;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.Document;
-import dev.shardwright.elasticsearch.DocumentKey;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.Document;
+import dev.shardwright.elasticsearch.index.DocumentKey;
 import java.util.List;
 import java.util.Optional;
 

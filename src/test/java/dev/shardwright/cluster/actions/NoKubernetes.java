@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.actions;
 
-import dev.shardwright.kubernetes.KubernetesApi;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;

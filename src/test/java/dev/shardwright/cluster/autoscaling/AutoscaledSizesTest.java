@@ -10,7 +10,7 @@ import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.plan.KubernetesAction;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.PoolTarget;
-import dev.shardwright.elasticsearch.ElasticsearchStep.Drain;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.Drain;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;

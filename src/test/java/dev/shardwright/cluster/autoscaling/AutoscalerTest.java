@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.cluster.Fixtures;
-import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,10 +2,10 @@ package dev.shardwright.cluster.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.NodeCertificate;
-import dev.shardwright.elasticsearch.Endpoint;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

@@ -212,7 +212,6 @@ class NodeConditionTest {
         assertThat(NodeCondition.of(pod().failed(null, null).build()).message()).doesNotContain("null");
     }
 
-    /** U7 */
     @Test
     void oomKilledContainerReportsItsLimit() {
         String why =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
-import dev.shardwright.elasticsearch.Endpoint;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;

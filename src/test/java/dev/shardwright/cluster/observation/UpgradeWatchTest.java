@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.UpgradeFacts;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.upgrade.UpgradeFacts;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

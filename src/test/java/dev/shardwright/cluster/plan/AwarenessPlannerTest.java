@@ -1,13 +1,13 @@
 package dev.shardwright.cluster.plan;
 
-import static dev.shardwright.elasticsearch.Awareness.HOST;
-import static dev.shardwright.elasticsearch.Awareness.KEY;
-import static dev.shardwright.elasticsearch.Awareness.ZONE;
+import static dev.shardwright.elasticsearch.cluster.Awareness.HOST;
+import static dev.shardwright.elasticsearch.cluster.Awareness.KEY;
+import static dev.shardwright.elasticsearch.cluster.Awareness.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** opensearch-k8s-operator #405, helm/charts #10804: a pod has two containers, and one of them cannot start. */
-@DisplayName("F1 U4 only the container elasticsearch decides whether Elasticsearch runs")
+@DisplayName("only the container elasticsearch decides whether Elasticsearch runs")
 class BrokenHelperTest {
     private static final String MASTERS = "master 3 master";
 

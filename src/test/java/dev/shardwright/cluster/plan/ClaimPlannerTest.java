@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.Shards;
-import dev.shardwright.elasticsearch.ElasticsearchStep.Drain;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.Drain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -307,9 +307,9 @@ class DrainRulesTest {
     }
 
     /** opensearch-project/index-management #124, elastic/elasticsearch #17961. */
-    @ParameterizedTest(name = "F1 U5 index.routing.allocation.{0}: {1}")
+    @ParameterizedTest(name = "index.routing.allocation.{0}: {1}")
     @MethodSource("filtersByAttribute")
-    @DisplayName("F1 U5 a drain starts if the attributes of the other nodes match the filters of the index")
+    @DisplayName("a drain starts if the attributes of the other nodes match the filters of the index")
     void attributesOfNodesAreKnown(String filter, String value, boolean drains) {
         Scene scene = scene().answers(a -> a.attribute("es-data-0", "temp", "hot")
                 .attribute("es-data-1", "temp", "hot")

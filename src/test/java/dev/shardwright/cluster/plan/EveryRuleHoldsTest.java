@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.elasticsearch.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.elasticsearch.ClusterHealth.Status;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.VolumeHost;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

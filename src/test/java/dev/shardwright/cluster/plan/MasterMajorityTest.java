@@ -10,7 +10,7 @@ import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

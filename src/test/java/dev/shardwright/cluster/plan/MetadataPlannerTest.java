@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Existing pods and volume claims follow spec.metadata without a restart. */
-@DisplayName("F1 U10 labels of existing pods and claims")
+@DisplayName("labels of existing pods and claims")
 class MetadataPlannerTest {
     private static final String TEAM = "metadata: {labels: {team: search}, annotations: {example.com/owner: jo}}";
 

@@ -12,7 +12,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.kubernetes.Labels;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.elasticsearch.ElasticsearchStep.Drain;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.Drain;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

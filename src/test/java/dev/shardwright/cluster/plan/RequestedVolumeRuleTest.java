@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.elasticsearch.ElasticsearchStep.Drain;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.Drain;
 import dev.shardwright.kubernetes.Labels;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.elasticsearch.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

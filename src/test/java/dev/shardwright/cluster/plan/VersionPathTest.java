@@ -2,7 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

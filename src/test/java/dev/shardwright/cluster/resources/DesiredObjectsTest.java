@@ -178,7 +178,7 @@ class DesiredObjectsTest {
 
     /** elastic/cloud-on-k8s #3990. */
     @Test
-    @DisplayName("F1 U10 every object of a cluster has the labels and annotations of spec.metadata")
+    @DisplayName("every object of a cluster has the labels and annotations of spec.metadata")
     void everyObjectHasTheLabelsOfTheSpec() {
         ElasticCluster labelled = Fixtures.clusterWith(TEAM);
         StatefulSet set = statefulSet(labelled, "data", 2, Optional.empty());

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which fields a podTemplate may change. Elasticsearch settings are tested separately (E7). */
+/** Which fields a podTemplate may change. Elasticsearch settings are tested separately. */
 class ProtectedPodFieldsTest {
     private static final String ES = "{spec: {containers: [{name: elasticsearch, %s}]}}";
 

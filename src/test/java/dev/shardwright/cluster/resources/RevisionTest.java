@@ -233,7 +233,7 @@ class RevisionTest {
     }
 
     @Test
-    @DisplayName("F1 official images come from the registry of the operator; spec.image wins, existing pods stay")
+    @DisplayName("official images come from the registry of the operator; spec.image wins, existing pods stay")
     void imagesComeFromThePrivateRegistry() {
         ElasticCluster cluster = Fixtures.cluster();
         assertThat(images(cluster, Optional.empty()))
@@ -247,7 +247,7 @@ class RevisionTest {
     }
 
     @Test
-    @DisplayName("F1 image pull secrets and a priority class by podTemplate")
+    @DisplayName("image pull secrets and a priority class by podTemplate")
     void pullSecretsAndPriorityClassReachThePod() {
         ElasticCluster cluster = Fixtures.clusterOfPool(
                 "podTemplate: {spec: {priorityClassName: databases," + " imagePullSecrets: [{name: registry}]}}");

@@ -11,6 +11,7 @@ import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;

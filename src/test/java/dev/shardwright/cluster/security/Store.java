@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;

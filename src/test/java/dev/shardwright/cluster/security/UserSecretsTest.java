@@ -7,6 +7,7 @@ import dev.shardwright.certificates.CertificateInfo;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -35,7 +36,7 @@ class UserSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"secret-7\n", "secret-7\r\n", "c2VjcmV0LTcK", "c2VjcmV0LTcK\n"})
-    @DisplayName("F1 a password with a line break or in base64 twice is refused by name")
+    @DisplayName("a password with a line break or in base64 twice is refused by name")
     void passwordWithALineBreakOrEncodedTwiceIsRefused(String password) {
         user("app\n", password);
         assertThat(store.reconcile().problems()).singleElement().satisfies(f -> {
@@ -76,7 +77,7 @@ class UserSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"wJalr/XUtn", "wJalr/XUtn\n", "wJalr/XUtn\r\n"})
-    @DisplayName("F1 a keystore entry works with the line break that echo adds")
+    @DisplayName("a keystore entry works with the line break that echo adds")
     void trailingLineBreakIsRemovedFromAKey(String value) {
         store.specify("secureSettings: [{secretName: a}]");
         store.user("a", Map.of(KEY, value, "gcs.client.default.credentials_file", "{\n}\n"));
@@ -126,7 +127,7 @@ class UserSecretsTest {
     /** kubernetes.io/tls, with ca.crt only if the issuer has one; some issuers leave it empty. */
     @ParameterizedTest
     @ValueSource(strings = {"missing", "", "\n", "present"})
-    @DisplayName("F1 U19 the Secret of a cert-manager Certificate works, with and without ca.crt")
+    @DisplayName("the Secret of a cert-manager Certificate works, with and without ca.crt")
     void secretOfCertManagerWorks(String authority) {
         store.reconcile();
         Map<String, String> texts = new HashMap<>(Map.of(
@@ -153,7 +154,7 @@ class UserSecretsTest {
     }
 
     @Test
-    @DisplayName("F1 U19 more names and addresses for the HTTP certificate, from the same authority")
+    @DisplayName("more names and addresses for the HTTP certificate, from the same authority")
     void certificateHasMoreNames() {
         store.reconcile();
         String first = store.text("es-http-certs", "tls.crt").orElseThrow();

@@ -13,7 +13,7 @@ import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.plan.KubernetesAction;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;

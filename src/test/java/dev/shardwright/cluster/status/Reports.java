@@ -10,7 +10,7 @@ import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.kubernetes.StatusGate;
-import dev.shardwright.kubernetes.StatusGate.Decision;
+import dev.shardwright.kubernetes.status.StatusGate;
+import dev.shardwright.kubernetes.status.StatusGate.Decision;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;

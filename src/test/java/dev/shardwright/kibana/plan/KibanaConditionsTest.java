@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaStatus;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -3,7 +3,7 @@ package dev.shardwright.kibana.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.shardwright.kibana.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.shardwright.kibana.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

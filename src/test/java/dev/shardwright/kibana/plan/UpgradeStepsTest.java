@@ -3,10 +3,10 @@ package dev.shardwright.kibana.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion.Pods;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
 import dev.shardwright.kibana.plan.VersionRule.Wanted;
-import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

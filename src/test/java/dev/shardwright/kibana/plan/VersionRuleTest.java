@@ -3,8 +3,8 @@ package dev.shardwright.kibana.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
-import dev.shardwright.kubernetes.ElasticVersion;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.TreeSet;

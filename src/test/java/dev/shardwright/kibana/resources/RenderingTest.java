@@ -3,11 +3,11 @@ package dev.shardwright.kibana.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.PodState;
 import dev.shardwright.kibana.plan.Rollout;
-import dev.shardwright.kubernetes.ElasticVersion;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;

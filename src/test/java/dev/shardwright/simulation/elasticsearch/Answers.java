@@ -1,18 +1,18 @@
 package dev.shardwright.simulation.elasticsearch;
 
-import static dev.shardwright.elasticsearch.ShardCopy.State.INITIALIZING;
-import static dev.shardwright.elasticsearch.ShardCopy.State.RELOCATING;
-import static dev.shardwright.elasticsearch.ShardCopy.State.UNASSIGNED;
+import static dev.shardwright.elasticsearch.cluster.ShardCopy.State.INITIALIZING;
+import static dev.shardwright.elasticsearch.cluster.ShardCopy.State.RELOCATING;
+import static dev.shardwright.elasticsearch.cluster.ShardCopy.State.UNASSIGNED;
 
-import dev.shardwright.elasticsearch.AllocationExplanation;
-import dev.shardwright.elasticsearch.ClusterHealth;
-import dev.shardwright.elasticsearch.ClusterSettings;
-import dev.shardwright.elasticsearch.ClusterView;
-import dev.shardwright.elasticsearch.ClusterView.Member;
-import dev.shardwright.elasticsearch.ElasticsearchApi.NodeVersion;
-import dev.shardwright.elasticsearch.IndexInfo;
-import dev.shardwright.elasticsearch.NodeDisk;
-import dev.shardwright.elasticsearch.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.ClusterView;
+import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.Comparator;
 import java.util.List;

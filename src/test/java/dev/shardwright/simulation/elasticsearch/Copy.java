@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.elasticsearch;
 
-import dev.shardwright.elasticsearch.ShardCopy.State;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.util.Optional;
 
 /** One shard copy, with its node and its state. */

@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.guarantee;
 
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;

@@ -1,7 +1,7 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;

@@ -1,7 +1,7 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.cluster.status.ReconcileResult;
-import dev.shardwright.elasticsearch.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.operator.SimResource;

@@ -1,6 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
-import dev.shardwright.kubernetes.KubernetesApi;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.Trace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;

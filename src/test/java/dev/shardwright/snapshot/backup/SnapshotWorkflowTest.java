@@ -3,22 +3,22 @@ package dev.shardwright.snapshot.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.NewSnapshot;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.SnapshotProgress;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -185,7 +185,7 @@ class SnapshotWorkflowTest {
         assertEnded(world, "False", reason);
     }
 
-    /** U2: the operator may not refresh system indices, and Elasticsearch refuses them by name. */
+    /** The operator may not refresh system indices, and Elasticsearch refuses them by name. */
     @Test
     void aPatternWithADotDoesNotSelectSystemIndices() {
         World everything = new World("indices: ['*', '.*']");

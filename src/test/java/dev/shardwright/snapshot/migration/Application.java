@@ -3,8 +3,8 @@ package dev.shardwright.snapshot.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.Definition.Kind;
 import dev.shardwright.elasticsearch.Wildcards;
+import dev.shardwright.elasticsearch.definition.Definition.Kind;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.elasticsearch.FailureKind;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.workflow.StoppedException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;

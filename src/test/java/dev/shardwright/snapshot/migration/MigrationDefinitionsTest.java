@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.elasticsearch.Definition.Kind;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.definition.Definition.Kind;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import java.time.Duration;
 import java.util.List;

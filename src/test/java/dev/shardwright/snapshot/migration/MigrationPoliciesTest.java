@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.elasticsearch.Definition.Kind;
+import dev.shardwright.elasticsearch.definition.Definition.Kind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
 import java.time.Duration;

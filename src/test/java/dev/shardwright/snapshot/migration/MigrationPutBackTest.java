@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,12 +6,12 @@ import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationSpec.MigrationRepository;
 import dev.shardwright.api.snapshot.MigrationStatus;
-import dev.shardwright.elasticsearch.Authentication;
-import dev.shardwright.elasticsearch.BaseUrl;
-import dev.shardwright.elasticsearch.Target;
-import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.snapshot.clusters.ClusterEndpoint;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.migration;
 
-import dev.shardwright.elasticsearch.Document;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.IndexApi.IndexOperations;
-import dev.shardwright.elasticsearch.IndexApi.WriteBlock;
-import dev.shardwright.elasticsearch.IndexList;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.index.Document;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
+import dev.shardwright.elasticsearch.index.IndexApi.WriteBlock;
+import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.simulation.VirtualClock;

@@ -3,8 +3,8 @@ package dev.shardwright.snapshot.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.ErrorResponse.NodeError;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.ErrorResponse.NodeError;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

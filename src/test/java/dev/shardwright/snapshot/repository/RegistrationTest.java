@@ -5,7 +5,7 @@ import static dev.shardwright.snapshot.repository.Repositories.repo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.S3Credentials;
-import dev.shardwright.elasticsearch.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.api.snapshot.ClusterRef;
-import dev.shardwright.api.snapshot.External;
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.External;
 import dev.shardwright.api.snapshot.FsLocation;
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.S3Location;

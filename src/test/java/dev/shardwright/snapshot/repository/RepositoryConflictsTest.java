@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.cluster.IdentitySupport;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.RepositoryInfo;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
-import dev.shardwright.snapshot.clusters.TargetCluster;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ class RepositoryWorkflowTest {
     }
 
     @Test
-    @DisplayName("F5 automatic snapshots: the repository of a domain is used as it is registered, and never changed")
+    @DisplayName("automatic snapshots: the repository of a domain is used as it is registered, and never changed")
     void anExistingRepositoryIsOnlyUsed() {
         world.resource = Repositories.existing("r");
         world.reconcile();

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.SnapshotApi.VerifiedNode;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.SimulatedOperator;
 import java.time.Duration;

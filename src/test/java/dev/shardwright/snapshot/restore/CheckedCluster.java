@@ -1,14 +1,14 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.DocumentKey;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.IndexList;
-import dev.shardwright.elasticsearch.NewRestore;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.index.DocumentKey;
+import dev.shardwright.elasticsearch.index.IndexApi.Documents;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;

@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ShardRecovery;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;

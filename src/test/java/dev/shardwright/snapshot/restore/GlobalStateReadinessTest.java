@@ -2,9 +2,9 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

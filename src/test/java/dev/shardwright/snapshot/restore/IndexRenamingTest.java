@@ -67,7 +67,7 @@ class IndexRenamingTest {
 
     /** Otherwise, it would block the thread for years, and delay other resources. */
     @Test
-    @DisplayName("E1 a regular expression that takes too long is aborted")
+    @DisplayName("a regular expression that takes too long is aborted")
     void slowPattern() {
         IndexRenaming renamed = new IndexRenaming(Optional.of(new Rename("a*a*a*a*a*a*b", "x")));
         assertThatThrownBy(() -> renamed.of("a".repeat(200)))

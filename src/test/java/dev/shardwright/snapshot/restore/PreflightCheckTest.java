@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.ClusterCapacity;
-import dev.shardwright.elasticsearch.IndexApi.AliasInfo;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.IndexDetails;
-import dev.shardwright.elasticsearch.ServerIdentity;
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -415,7 +415,6 @@ class PreflightCheckTest {
         });
     }
 
-    /** U1 */
     @Test
     void anAliasWithAnotherWriteIndexIsNamed() {
         Optional<Counts> counts = Optional.of(from(origin(Map.of("u1", true, "all", false), Map.of())));
@@ -479,7 +478,6 @@ class PreflightCheckTest {
                 "names of existing indices or data streams: orders");
     }
 
-    /** U15 */
     @Test
     void anAllocationFilterThatNoNodeMatchesIsNamed() {
         Optional<Counts> counts = Optional.of(

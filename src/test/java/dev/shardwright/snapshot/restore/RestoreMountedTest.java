@@ -2,10 +2,10 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.ClusterFeatures;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.RepositoryInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

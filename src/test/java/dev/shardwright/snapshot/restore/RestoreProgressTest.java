@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
-import dev.shardwright.elasticsearch.IndexShards;
-import dev.shardwright.elasticsearch.ShardCopy.State;
-import dev.shardwright.elasticsearch.ShardRecovery;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

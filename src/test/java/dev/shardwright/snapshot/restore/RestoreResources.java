@@ -4,11 +4,11 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.Authentication;
-import dev.shardwright.elasticsearch.BaseUrl;
-import dev.shardwright.elasticsearch.Target;
-import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.snapshot.clusters.ClusterEndpoint;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 /** Creates the custom resources for restore tests. */

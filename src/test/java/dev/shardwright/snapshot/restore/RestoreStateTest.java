@@ -3,8 +3,8 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.SnapshotMetadata;

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.verification.Counts;
 import java.util.ArrayList;
 import java.util.List;

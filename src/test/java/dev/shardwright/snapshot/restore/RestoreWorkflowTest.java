@@ -9,16 +9,16 @@ import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
-import dev.shardwright.elasticsearch.ClusterCapacity;
-import dev.shardwright.elasticsearch.ElasticsearchApi.Done;
-import dev.shardwright.elasticsearch.FailureKind;
-import dev.shardwright.elasticsearch.IndexList;
-import dev.shardwright.elasticsearch.NewRestore;
-import dev.shardwright.elasticsearch.Outcome;
-import dev.shardwright.elasticsearch.Reply;
-import dev.shardwright.elasticsearch.SnapshotInfo;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -183,7 +183,7 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    @DisplayName("F5 automatic snapshots: _latest is the newest complete one")
+    @DisplayName("automatic snapshots: _latest is the newest complete one")
     void theLatestSnapshot() {
         RestoreWorld world = world();
         world.resource.setSpec(Serialization.unmarshal(
@@ -212,7 +212,7 @@ class RestoreWorkflowTest {
     }
 
     @Test
-    @DisplayName("F5 domains: an external cluster may hide its disks; one that the operator runs may not")
+    @DisplayName("domains: an external cluster may hide its disks; one that the operator runs may not")
     void hiddenDisks() {
         for (boolean isExternal : List.of(true, false)) {
             CheckedCluster cluster = new CheckedCluster() {
@@ -411,7 +411,7 @@ class RestoreWorkflowTest {
         assertThat(world.cluster.restores).isEqualTo(1);
     }
 
-    /** U1: the operator did not take this snapshot, so it does not know the aliases in advance. */
+    /** The operator did not take this snapshot, so it does not know the aliases in advance. */
     @Test
     void twoWriteIndicesFailTheRestoreWithTheAliasAndTheFix() {
         RestoreWorld world = world();
@@ -426,7 +426,6 @@ class RestoreWorkflowTest {
         assertThat(world.cluster.indices).containsOnlyKeys("u1-000002");
     }
 
-    /** U15 */
     @Test
     void anIndexThatNoNodeMayHoldChangesNothing() {
         RestoreWorld world = world();

@@ -3,11 +3,11 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.Document;
-import dev.shardwright.elasticsearch.DocumentKey;
-import dev.shardwright.elasticsearch.ErrorResponse;
-import dev.shardwright.elasticsearch.IndexApi.Documents;
-import dev.shardwright.elasticsearch.Outcome;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.index.Document;
+import dev.shardwright.elasticsearch.index.DocumentKey;
+import dev.shardwright.elasticsearch.index.IndexApi.Documents;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Sample;

@@ -2,8 +2,8 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.snapshot.clusters.TargetCluster;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.SnapshotInfo;
-import dev.shardwright.elasticsearch.SnapshotInfo.FailedShard;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

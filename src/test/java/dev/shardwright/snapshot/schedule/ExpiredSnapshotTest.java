@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.shardwright.elasticsearch.RepositoryInfo;
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;

@@ -13,7 +13,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleSpec;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.snapshot.SnapshotStatus;
-import dev.shardwright.kubernetes.Conditions;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

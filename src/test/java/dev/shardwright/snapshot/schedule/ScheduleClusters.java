@@ -1,14 +1,14 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.elasticsearch.Authentication;
-import dev.shardwright.elasticsearch.BaseUrl;
-import dev.shardwright.elasticsearch.DataApi;
-import dev.shardwright.elasticsearch.Target;
-import dev.shardwright.elasticsearch.Trust;
-import dev.shardwright.snapshot.clusters.ClusterEndpoint;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
-import dev.shardwright.snapshot.clusters.TargetCluster;
-import dev.shardwright.snapshot.clusters.TargetClusters;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
 
 /** The cluster of a schedule in tests. */
 final class ScheduleClusters {

@@ -1,0 +1,15 @@
+package dev.shardwright.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.snapshot.ObjectName;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+
+/** An ElasticCluster in the same namespace. */
+public record ClusterRef(
+        @Required
+        @Size(min = 1, max = 253)
+        @ValidationRule(value = ObjectName.RULE, message = ObjectName.MESSAGE)
+        @JsonPropertyDescription("Name of an ElasticCluster in this namespace.")
+        String name) {}

@@ -1,0 +1,77 @@
+package dev.shardwright.connection;
+
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.target.Target;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.function.Function;
+
+/** Connections to clusters. They stay open between tasks and are closed when they were not used for ten minutes. */
+@Singleton
+public final class ConnectionPool implements AutoCloseable {
+    private static final Duration IDLE = Duration.ofMinutes(10);
+
+    private final InstantSource clock;
+    private final Function<Target, DataApi.Connection> factory;
+    private final Map<ClusterEndpoint, Entry> entries = new HashMap<>();
+
+    private boolean closed;
+
+    private record Entry(DataApi.Connection connection, Instant used) {}
+
+    @Inject
+    public ConnectionPool(InstantSource clock) {
+        this(clock, HttpData::new);
+    }
+
+    ConnectionPool(InstantSource clock, Function<Target, DataApi.Connection> factory) {
+        this.clock = clock;
+        this.factory = factory;
+    }
+
+    /**
+     * The connection to a cluster. Each address and user has its own connection.
+     *
+     * @throws CancellationException if the pool is closed, because the operator is stopping
+     */
+    public synchronized DataApi to(ClusterEndpoint endpoint) {
+        if (closed) {
+            throw new CancellationException("the operator is stopping");
+        }
+        Instant now = clock.instant();
+        closeIdle(now);
+        Entry entry = entries.get(endpoint);
+        DataApi.Connection connection = entry == null ? factory.apply(endpoint.target()) : entry.connection();
+        entries.put(endpoint, new Entry(connection, now));
+        return connection;
+    }
+
+    /** Cancels all requests. No more requests can be sent. */
+    @Override
+    @PreDestroy
+    public synchronized void close() {
+        closed = true;
+        entries.values().forEach(entry -> entry.connection().close());
+        entries.clear();
+    }
+
+    private void closeIdle(Instant now) {
+        Iterator<Entry> all = entries.values().iterator();
+        while (all.hasNext()) {
+            Entry entry = all.next();
+            if (entry.used().plus(IDLE).isBefore(now)) {
+                entry.connection().close();
+                all.remove();
+            }
+        }
+    }
+}

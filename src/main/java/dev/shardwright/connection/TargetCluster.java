@@ -1,0 +1,73 @@
+package dev.shardwright.connection;
+
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.workflow.WaitingException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Sends the requests of one workflow to a cluster, and blocks until there is an answer. */
+public final class TargetCluster {
+    private final TargetClusters clusters;
+    private final Supplier<ClusterResolver.Lookup> lookup;
+    private final Runnable check;
+
+    TargetCluster(TargetClusters clusters, Supplier<ClusterResolver.Lookup> lookup, Runnable check) {
+        this.clusters = clusters;
+        this.lookup = lookup;
+        this.check = check;
+    }
+
+    /** The answer to a request. If there is none, the workflow must wait. */
+    public <T> T ask(Function<DataApi, Reply<T>> request) {
+        return clusters.call(endpoint().name(), check, () -> answer(request));
+    }
+
+    /** The cluster may have been deleted, or may have another address, since the request started to wait. */
+    private <T> T answer(Function<DataApi, Reply<T>> request) {
+        ClusterEndpoint endpoint = endpoint();
+        return switch (request.apply(clusters.connection(endpoint))) {
+            case Reply.Answer<T>(var value) -> value;
+            case Reply.Failure<T>(var problem, var message) ->
+                throw new WaitingException(
+                        reason(problem), ErrorText.noAnswer(new ClusterResolver.Lookup.Found(endpoint), message));
+        };
+    }
+
+    /** The reason of the condition for a request without an answer. */
+    public static SnapshotReason reason(FailureKind problem) {
+        return switch (problem) {
+            case UNAUTHORIZED, FORBIDDEN -> SnapshotReason.Unauthorized;
+            case TLS -> SnapshotReason.CertificateNotTrusted;
+            case BUSY -> SnapshotReason.Overloaded;
+            case NO_MASTER -> SnapshotReason.NoMaster;
+            case NO_ENDPOINT, UNREACHABLE, TIMED_OUT, UNAVAILABLE -> SnapshotReason.Unreachable;
+            case SERVER_ERROR, UNEXPECTED, MALFORMED -> SnapshotReason.UnexpectedAnswer;
+        };
+    }
+
+    /** The answer to a request that must succeed. If the cluster refuses it, the workflow must wait. */
+    public <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
+        return accepted(ask(request));
+    }
+
+    /** The same for an answer that the caller has already. */
+    public static <T> T accepted(Outcome<T> outcome) {
+        return switch (outcome) {
+            case Outcome.Accepted<T>(var value) -> value;
+            case Outcome.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+        };
+    }
+
+    /** The address of the cluster. If it is not known, the workflow must wait. */
+    public ClusterEndpoint endpoint() {
+        check.run();
+        return switch (lookup.get()) {
+            case ClusterResolver.Lookup.Found(var endpoint) -> endpoint;
+            case ClusterResolver.Lookup.Missing(var reason, var message) -> throw new WaitingException(reason, message);
+        };
+    }
+}

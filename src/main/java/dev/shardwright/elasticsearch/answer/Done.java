@@ -1,0 +1,4 @@
+package dev.shardwright.elasticsearch.answer;
+
+/** A change that the cluster has acknowledged. */
+public record Done() {}

@@ -1,0 +1,96 @@
+package dev.shardwright.elasticsearch.cluster;
+
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Requests to an Elasticsearch cluster that the operator runs. A call never throws. It returns a complete answer or the
+ * reason why there is none. It blocks for at most 5 seconds, or up to 60 where the work grows with the cluster.
+ */
+public interface ElasticsearchApi {
+
+    /** Health and shard counters. */
+    Reply<ClusterHealth> health();
+
+    /** Identity, nodes and voting configuration. */
+    Reply<ClusterView> view();
+
+    /** The version of each node. A node that did not answer is missing: its version is unknown. */
+    Reply<List<NodeVersion>> versions();
+
+    /** The view and every copy of every shard, both of the same cluster state. Sizes are not known. */
+    Reply<ClusterState> state();
+
+    /** Settings below cluster.routing.allocation, with defaults. */
+    Reply<ClusterSettings> settings();
+
+    /** All indices, also hidden, closed and system ones. An index whose settings cannot be read is missing. */
+    Reply<List<IndexInfo>> indices();
+
+    /** Disks of the data nodes. A node that did not answer is missing. */
+    Reply<List<NodeDisk>> disks();
+
+    /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
+    Reply<List<ShardCopy>> shardSizes();
+
+    /** Why a copy is not assigned, or does not leave a node that is being drained. It only improves messages. */
+    Reply<AllocationExplanation> explain(ShardCopy copy);
+
+    /** Nodes that are registered to stop. */
+    Reply<Shutdowns> shutdowns();
+
+    /** Moves all shards away from exactly these nodes. An empty set ends every drain of the operator. */
+    Reply<Done> drain(Set<String> nodeNames);
+
+    /** Sets the awareness attributes as a transient setting. An empty list removes it. */
+    Reply<Done> setAwareness(List<String> attributes);
+
+    /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
+    Reply<Done> excludeFromVoting(String nodeName);
+
+    /** Removes all voting exclusions, also those that the operator did not make. */
+    Reply<Done> clearVotingExclusions();
+
+    /** Registers that a node is about to restart, so that Elasticsearch waits before it allocates its shards again. */
+    Reply<Done> registerRestart(String nodeId, String reason);
+
+    /** Removes the shutdown record of a node, if there is one. */
+    Reply<Done> forgetShutdown(String nodeId);
+
+    /** Makes one node read its keystore again. */
+    Reply<Done> reloadSecureSettings(String nodeName);
+
+    /** The certificates that the node at this endpoint has loaded. */
+    Reply<List<NodeCertificate>> certificates(Endpoint node);
+
+    record ClusterState(ClusterView view, List<ShardCopy> shards) {}
+
+    /** The Elasticsearch version of a node, such as 9.5.3. */
+    record NodeVersion(String id, String name, String version) {}
+
+    /**
+     * A certificate that a node has loaded.
+     *
+     * @param path   its file, relative to the configuration folder
+     * @param serial serial number, lower-case hex
+     */
+    record NodeCertificate(String path, String serial) {}
+
+    /** A client that keeps its connections open between requests. */
+    interface Connection extends ElasticsearchApi, AutoCloseable {
+
+        /** Sends the next requests to another target. Requests in progress are not affected. */
+        void retarget(Target target);
+
+        /** The numbers for metrics. */
+        Reply<Statistics> statistics();
+
+        /** Cancels requests in progress and closes all connections. Later requests fail with UNREACHABLE. */
+        @Override
+        void close();
+    }
+}

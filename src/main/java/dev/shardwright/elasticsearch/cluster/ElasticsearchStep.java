@@ -1,0 +1,94 @@
+package dev.shardwright.elasticsearch.cluster;
+
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A change of a cluster, as data. The plan creates it, and the monitor sends it. Each step can be repeated without
+ * harm.
+ */
+public sealed interface ElasticsearchStep {
+
+    /** Sends the requests of this step. */
+    Reply<Done> execute(ElasticsearchApi api);
+
+    /** Moves all shards away from exactly these nodes. An empty set ends all drains of the operator. */
+    record Drain(Set<String> nodes) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return api.drain(nodes);
+        }
+    }
+
+    /** Sets the operator's awareness attributes. An empty list removes them. */
+    record SetAwareness(List<String> attributes) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return api.setAwareness(attributes);
+        }
+    }
+
+    /** Excludes a master-eligible node from voting. */
+    record ExcludeFromVoting(String node) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return api.excludeFromVoting(node);
+        }
+    }
+
+    /**
+     * Clears all voting exclusions, and creates those of other clients again. Nothing is done if there is an exclusion
+     * that was not known when the step was planned: Elasticsearch can only clear all of them together, and this one
+     * could not be created again.
+     *
+     * @param known all exclusions that were known
+     * @param ofOthers the names of the nodes that other clients have excluded
+     */
+    record ClearVotingExclusions(Set<VotingExclusion> known, List<String> ofOthers) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return switch (api.view()) {
+                case Reply.Failure<ClusterView>(var problem, var message) -> Reply.failure(problem, message);
+                case Reply.Answer<ClusterView>(var view) ->
+                    view.votingExclusions().stream()
+                            .filter(exclusion -> !known.contains(exclusion))
+                            .findFirst()
+                            .map(added -> Reply.<Done>failure(
+                                    FailureKind.UNEXPECTED,
+                                    "another client has just excluded " + added.nodeName()
+                                            + " from voting. This exclusion is kept."))
+                            .orElseGet(() -> clear(api));
+            };
+        }
+
+        private Reply<Done> clear(ElasticsearchApi api) {
+            Reply<Done> reply = api.clearVotingExclusions();
+            for (String node : ofOthers) {
+                if (reply instanceof Reply.Failure) {
+                    return reply;
+                }
+                reply = api.excludeFromVoting(node);
+            }
+            return reply;
+        }
+    }
+
+    record RegisterRestart(String nodeId, String reason) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return api.registerRestart(nodeId, reason);
+        }
+    }
+
+    /** Removes the registration of a restart. */
+    record ForgetShutdown(String nodeId) implements ElasticsearchStep {
+        @Override
+        public Reply<Done> execute(ElasticsearchApi api) {
+            return api.forgetShutdown(nodeId);
+        }
+    }
+}

@@ -1,0 +1,292 @@
+package dev.shardwright.elasticsearch.cluster;
+
+import co.elastic.clients.elasticsearch.shutdown.Type;
+import co.elastic.clients.json.JsonData;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.http.ClusterClient;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
+import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.elasticsearch.http.Limits.Kind;
+import dev.shardwright.elasticsearch.http.Request;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import jakarta.json.JsonValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Requests to a cluster that the operator runs. By default, a node without a master waits 30 seconds for one. The
+ * timeouts in the addresses are shorter than those of this client, so that the reason is received.
+ */
+public final class HttpElasticsearch implements ElasticsearchApi.Connection {
+    private static final String MEMBERS = "cluster_name,master_node,nodes.*.name,nodes.*.ephemeral_id,nodes.*.roles,"
+            + "nodes.*.attributes,metadata.cluster_uuid,metadata.cluster_uuid_committed,metadata.cluster_coordination,"
+            + ClusterJson.Blocks.FILTER;
+
+    /**
+     * %5C. is an escaped dot, because flat keys contain dots. A section without a filter is there even when it is
+     * empty.
+     */
+    static final String SETTINGS = "/_cluster/settings?master_timeout=3s&include_defaults=true&flat_settings=true"
+            + "&filter_path=persistent,transient,defaults.cluster%5C.routing%5C.allocation%5C.*";
+
+    /** The same and cluster.max_shards_per_node. */
+    public static final String SETTINGS_WITH_SHARD_LIMIT = SETTINGS + ",defaults.cluster%5C.max_shards_per_node";
+
+    public static final String HEALTH = "/_cluster/health?master_timeout=3s&timeout=3s";
+
+    private static final String STATISTICS =
+            "/_nodes/stats/indices,os,process,jvm,thread_pool,fs,transport,breaker?timeout=3s&filter_path="
+                    + Stream.of(
+                                    "name",
+                                    "host",
+                                    "roles",
+                                    "indices",
+                                    "os.cpu",
+                                    "os.mem",
+                                    "process",
+                                    "jvm",
+                                    "thread_pool",
+                                    "fs.total",
+                                    "fs.io_stats.total",
+                                    "transport.*x_*",
+                                    "breakers")
+                            .map(field -> "nodes.*." + field)
+                            .collect(Collectors.joining(","));
+
+    private static final String INDEX_SETTINGS = Stream.of(
+                    "number_of_replicas",
+                    "auto_expand_replicas",
+                    "version.created",
+                    "routing.allocation.*",
+                    "store.type")
+            .map(key -> "metadata.indices.*.settings." + ("index." + key).replace(".", "%5C."))
+            .collect(Collectors.joining(","));
+
+    private static final String SIZES = Stream.of("routing.state", "routing.primary", "store.size_in_bytes")
+            .map(field -> "nodes.*.indices.shards.*.*." + field)
+            .collect(Collectors.joining(","));
+
+    private static final String NOT_YET = "timed out waiting for voting config exclusions";
+
+    private final ClusterClient client;
+
+    /** Sends nothing yet. */
+    public HttpElasticsearch(Target target) {
+        this(target, Limits.STANDARD);
+    }
+
+    public HttpElasticsearch(Target target, Duration budget) {
+        this(target, new Limits(budget, budget));
+    }
+
+    public HttpElasticsearch(Target target, Limits limits) {
+        this.client = new ClusterClient(target, limits);
+    }
+
+    @Override
+    public void retarget(Target target) {
+        client.retarget(target);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    @Override
+    public Reply<ClusterHealth> health() {
+        return client.ask(Request.get(HEALTH, ClusterHealth.class, health -> health));
+    }
+
+    @Override
+    public Reply<Statistics> statistics() {
+        return client.ask(Request.get(HEALTH, ObjectNode.class, health -> health))
+                .then(health -> client.ask(Request.get(
+                        SETTINGS_WITH_SHARD_LIMIT,
+                        SettingsJson.class,
+                        settings -> health.put("max_shards_per_node", settings.shardsPerNode()))))
+                .then(cluster -> client.ask(Request.get(
+                        STATISTICS,
+                        JsonNode.class,
+                        answer -> new Statistics(
+                                cluster, answer.path("nodes").valueStream().toList()))));
+    }
+
+    /** The answer is small, but Elasticsearch writes the metadata of all indices before it applies the filter. */
+    @Override
+    public Reply<ClusterView> view() {
+        return client.ask(Request.get(
+                        "/_cluster/state/master_node,nodes,metadata,blocks?master_timeout=3s&filter_path=" + MEMBERS,
+                        ClusterJson.State.class,
+                        ClusterJson.State::view)
+                .as(Kind.SLOW));
+    }
+
+    @Override
+    public Reply<List<NodeVersion>> versions() {
+        return client.ask(Request.get(
+                "/_nodes/http?timeout=3s&filter_path=nodes.*.name,nodes.*.version",
+                ClusterJson.Versions.class,
+                ClusterJson.Versions::list));
+    }
+
+    /**
+     * The routing table has no filter: Elasticsearch leaves an empty table out when a filter reaches into it. Then an
+     * answer without shards would look like an incomplete one. (7.17 even does so for filters that only exclude
+     * fields.)
+     */
+    @Override
+    public Reply<ClusterState> state() {
+        return client.ask(Request.get(
+                        "/_cluster/state/master_node,nodes,metadata,blocks,routing_table?master_timeout=3s&filter_path="
+                                + MEMBERS + ",routing_table",
+                        ClusterJson.State.class,
+                        ClusterJson.State::withShards)
+                .as(Kind.TABLE));
+    }
+
+    @Override
+    public Reply<ClusterSettings> settings() {
+        return client.ask(Request.get(SETTINGS, SettingsJson.class, SettingsJson::allocation));
+    }
+
+    /**
+     * Only the cluster state has all indices. {@code /_all/_settings} leaves out some system indices, writes a deprecation
+     * warning for the others, and is refused if one index has a metadata block.
+     */
+    @Override
+    public Reply<List<IndexInfo>> indices() {
+        return client.ask(Request.get(
+                        "/_cluster/state/metadata?master_timeout=3s&flat_settings=true"
+                                + "&filter_path=metadata.cluster_uuid," + INDEX_SETTINGS,
+                        ClusterJson.Indices.class,
+                        ClusterJson.Indices::readable)
+                .as(Kind.TABLE));
+    }
+
+    @Override
+    public Reply<List<NodeDisk>> disks() {
+        return client.ask(Request.get(
+                "/_nodes/stats/fs?timeout=3s&filter_path=nodes.*.name,nodes.*.roles,nodes.*.fs.total",
+                ClusterJson.Disks.class,
+                ClusterJson.Disks::reported));
+    }
+
+    /**
+     * Each node reports all of its shards, whatever their index is. {@code _cat/shards} and {@code /_all/_stats} are refused
+     * if one index has a metadata block. In 7.17, the first also lacks hidden indices, and fails for a closed one with an alias.
+     */
+    @Override
+    public Reply<List<ShardCopy>> shardSizes() {
+        return client.ask(Request.get(
+                        "/_nodes/stats/indices/store?level=shards&timeout=10s&filter_path=_nodes,nodes.*.name," + SIZES,
+                        ClusterJson.Sizes.class,
+                        ClusterJson.Sizes::readable)
+                .as(Kind.TABLE));
+    }
+
+    @Override
+    public Reply<AllocationExplanation> explain(ShardCopy copy) {
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("index", copy.index())
+                .put("shard", copy.shard())
+                .put("primary", copy.primary());
+        copy.node().ifPresent(node -> body.put("current_node", node));
+        return client.ask(Request.post(
+                "/_cluster/allocation/explain?filter_path=index,shard,can_allocate,allocate_explanation,"
+                        + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders",
+                Optional.of(body.toString()),
+                ExplanationJson.class,
+                ExplanationJson::meaning));
+    }
+
+    /** Older versions refuse all parameters here. */
+    @Override
+    public Reply<Shutdowns> shutdowns() {
+        return client.ask(Request.get(
+                        "/_nodes/shutdown", ClusterJson.ShutdownRecords.class, ClusterJson.ShutdownRecords::shutdowns)
+                .accepting(error ->
+                        error.isNoSuchRequest() ? Optional.of(new Shutdowns.Unsupported()) : Optional.empty()));
+    }
+
+    @Override
+    public Reply<List<NodeCertificate>> certificates(Endpoint node) {
+        return client.askOnly(
+                node, Request.getList("/_ssl/certificates", ClusterJson.Certificate.class, list -> list.stream()
+                        .map(ClusterJson.Certificate::loaded)
+                        .toList()));
+    }
+
+    @Override
+    public Reply<Done> drain(Set<String> nodeNames) {
+        JsonData names = JsonData.of(nodeNames.isEmpty() ? JsonValue.NULL : String.join(",", new TreeSet<>(nodeNames)));
+        return client.ask(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+                .putSettings(settings -> settings.persistent(ClusterSettings.PREFIX + ClusterSettings.DRAIN_KEY, names))
+                .acknowledged()));
+    }
+
+    @Override
+    public Reply<Done> setAwareness(List<String> attributes) {
+        JsonData names = JsonData.of(attributes.isEmpty() ? JsonValue.NULL : String.join(",", attributes));
+        return client.ask(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+                .putSettings(settings -> settings.transient_(ClusterSettings.PREFIX + Awareness.KEY, names))
+                .acknowledged()));
+    }
+
+    /**
+     * Elasticsearch stores the exclusion first and then waits for its effect, so the end of that wait is no failure.
+     * 7.17 refuses master_timeout here.
+     */
+    @Override
+    public Reply<Done> excludeFromVoting(String nodeName) {
+        String path = "/_cluster/voting_config_exclusions?timeout=1s&node_names=" + ExactNameClient.encoded(nodeName);
+        return client.ask(Request.silent("POST", path)
+                .accepting(error ->
+                        error.isOf("timeout_exception") && error.reason().startsWith(NOT_YET)
+                                ? Optional.of(new Done())
+                                : Optional.empty()));
+    }
+
+    /** By default, Elasticsearch waits until the excluded nodes have left. Some of them stay. */
+    @Override
+    public Reply<Done> clearVotingExclusions() {
+        return client.ask(Request.silent("DELETE", "/_cluster/voting_config_exclusions?wait_for_removal=false"));
+    }
+
+    @Override
+    public Reply<Done> registerRestart(String nodeId, String reason) {
+        return client.ask(Request.confirmed(Map.of(), es -> es.shutdown()
+                .putNode(node ->
+                        node.nodeId(nodeId).type(Type.Restart).reason(reason).allocationDelay("10m"))
+                .acknowledged()));
+    }
+
+    @Override
+    public Reply<Done> forgetShutdown(String nodeId) {
+        return client.ask(Request.confirmed(Map.of(), es -> es.shutdown()
+                        .deleteNode(node -> node.nodeId(nodeId))
+                        .acknowledged())
+                .whenMissing("resource_not_found_exception", new Done()));
+    }
+
+    @Override
+    public Reply<Done> reloadSecureSettings(String nodeName) {
+        return client.ask(Request.post(
+                "/_nodes/" + ExactNameClient.encoded(nodeName) + "/reload_secure_settings?timeout=3s",
+                Optional.empty(),
+                ClusterJson.Reloaded.class,
+                reloaded -> reloaded.by(nodeName)));
+    }
+}

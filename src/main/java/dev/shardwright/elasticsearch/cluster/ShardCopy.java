@@ -1,0 +1,45 @@
+package dev.shardwright.elasticsearch.cluster;
+
+import java.util.Optional;
+
+/**
+ * One copy of a shard, according to the master.
+ *
+ * @param index        name of the index (or of the backing index of a data stream)
+ * @param shard        number of the shard in its index
+ * @param node         name of the node that holds it; empty when it is unassigned
+ * @param relocatingTo name of the node that it is moving to; empty when it is not moving
+ * @param bytes        size on disk; empty if the node did not report it
+ */
+public record ShardCopy(
+        String index,
+        int shard,
+        boolean primary,
+        State state,
+        Optional<String> node,
+        Optional<String> relocatingTo,
+        Optional<Long> bytes) {
+
+    public enum State {
+        UNASSIGNED,
+        INITIALIZING,
+        STARTED,
+        RELOCATING
+    }
+
+    /** Whether a node holds this copy, or is about to: a copy that moves counts on both sides. */
+    public boolean isOn(String nodeName) {
+        return node.filter(nodeName::equals).isPresent()
+                || relocatingTo.filter(nodeName::equals).isPresent();
+    }
+
+    /** Whether searches can use it: it is started, or is moving to another node. */
+    public boolean isActive() {
+        return state == State.STARTED || state == State.RELOCATING;
+    }
+
+    /** Whether its data is being copied to or from its node. */
+    public boolean isMoving() {
+        return state == State.RELOCATING || state == State.INITIALIZING;
+    }
+}

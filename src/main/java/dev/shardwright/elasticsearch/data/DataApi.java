@@ -1,0 +1,25 @@
+package dev.shardwright.elasticsearch.data;
+
+import dev.shardwright.elasticsearch.definition.DefinitionApi;
+import dev.shardwright.elasticsearch.index.IndexApi;
+import dev.shardwright.elasticsearch.index.LifecycleApi;
+import dev.shardwright.elasticsearch.snapshot.SnapshotApi;
+import dev.shardwright.elasticsearch.target.Target;
+
+/** All requests about the data of a cluster: indices and snapshots. */
+public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi {
+
+    /** The requests about pipelines, templates and policies, on the same connection. */
+    DefinitionApi definitionApi();
+
+    /** A client that keeps its connections open between requests. */
+    interface Connection extends DataApi, AutoCloseable {
+
+        /** Sends the next requests to another target. Requests in progress are not affected. */
+        void retarget(Target target);
+
+        /** Cancels requests in progress and closes all connections. Later requests fail with UNREACHABLE. */
+        @Override
+        void close();
+    }
+}

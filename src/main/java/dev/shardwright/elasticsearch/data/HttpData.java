@@ -1,0 +1,45 @@
+package dev.shardwright.elasticsearch.data;
+
+import dev.shardwright.elasticsearch.definition.DefinitionApi;
+import dev.shardwright.elasticsearch.definition.HttpDefinitions;
+import dev.shardwright.elasticsearch.http.ClusterClient;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
+import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.elasticsearch.index.HttpIndices;
+import dev.shardwright.elasticsearch.index.HttpLifecycle;
+import dev.shardwright.elasticsearch.snapshot.HttpSnapshots;
+import dev.shardwright.elasticsearch.target.Target;
+
+/** Requests about the data of any cluster: Elasticsearch since 7.10, Amazon's services, or OpenSearch. */
+public final class HttpData implements DataApi.Connection, HttpIndices, HttpLifecycle, HttpSnapshots {
+    private final ExactNameClient client;
+
+    /** Sends nothing yet. */
+    public HttpData(Target target) {
+        this(target, Limits.STANDARD);
+    }
+
+    public HttpData(Target target, Limits limits) {
+        this.client = new ExactNameClient(new ClusterClient(target, limits));
+    }
+
+    @Override
+    public ExactNameClient client() {
+        return client;
+    }
+
+    @Override
+    public void retarget(Target target) {
+        client.retarget(target);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    @Override
+    public DefinitionApi definitionApi() {
+        return new HttpDefinitions(client);
+    }
+}

@@ -1,0 +1,399 @@
+package dev.shardwright.elasticsearch.index;
+
+import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.require;
+
+import co.elastic.clients.elasticsearch.indices.AddBlockResponse;
+import co.elastic.clients.elasticsearch.indices.CloseIndexResponse;
+import co.elastic.clients.elasticsearch.indices.IndicesBlockOptions;
+import co.elastic.clients.elasticsearch.indices.update_aliases.Action;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
+import dev.shardwright.elasticsearch.answer.Outcome.Refused;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterJson;
+import dev.shardwright.elasticsearch.cluster.FeaturesJson;
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.SettingsJson;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
+import dev.shardwright.elasticsearch.http.Limits.Kind;
+import dev.shardwright.elasticsearch.http.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Requests about indices. */
+public interface HttpIndices extends IndexApi {
+    /** How long a server may wait for its nodes. */
+    Map<String, String> SERVER_TIMEOUTS = Map.of("master_timeout", "20s", "timeout", "20s");
+
+    /** The same for one index, whose name is never a pattern. */
+    Map<String, String> ONE = Map.of("master_timeout", "20s", "timeout", "20s", "expand_wildcards", "none");
+
+    String METADATA = "/_cluster/state/metadata";
+    String IDENTITY = "?master_timeout=3s&filter_path=metadata.cluster_uuid,";
+    String NO_INDEX = "index_not_found_exception";
+
+    /** How many documents are read with one request. */
+    int AT_ONCE = 20;
+
+    /** The connection to the cluster. */
+    ExactNameClient client();
+
+    @Override
+    default Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
+        return Outcome.then(list(expressions), list -> list.requiring(index -> true));
+    }
+
+    @Override
+    default Reply<Outcome<IndexList>> listIndices() {
+        return list(List.of());
+    }
+
+    /** Amazon's domains leave the settings of indices out of the cluster state. They answer them by another request. */
+    private Reply<Outcome<IndexList>> list(List<String> expressions) {
+        String names = expressions.isEmpty() ? "_all" : ExactNameClient.encoded(expressions);
+        String settings = "/" + names + "/_settings?master_timeout=3s&flat_settings=true&expand_wildcards=all"
+                + "&ignore_unavailable=false&allow_no_indices=true&filter_path=*.settings"
+                + withoutLargeSettings("*.settings.");
+        String path = METADATA + "/" + names
+                + "?master_timeout=3s&flat_settings=true&expand_wildcards=all&ignore_unavailable=false"
+                + "&allow_no_indices=true&filter_path=metadata.cluster_uuid,metadata.indices.*.state,"
+                + "metadata.indices.*.system,metadata.indices.*.aliases,metadata.indices.*.settings"
+                + withoutLargeSettings("metadata.indices.*.settings.");
+        return Outcome.then(
+                client().ask(Request.get(path, IndexJson.Indices.class, IndexJson.Indices::listed)
+                        .as(Kind.TABLE)
+                        .refusable()),
+                listed -> listed.indices()
+                        .<Reply<Outcome<IndexList>>>map(all -> Reply.answer(new Accepted<>(all)))
+                        .orElseGet(() -> client().ask(Request.getMap(
+                                        settings, IndexJson.Indices.OnlySettings.class, listed.state()::with)
+                                .as(Kind.TABLE)
+                                .refusable())));
+    }
+
+    /** Continues a filter_path. Exclusions are applied before the fields that are wanted. */
+    private static String withoutLargeSettings(String path) {
+        return IndexDetails.LARGE_SETTINGS.stream()
+                .map(beginning -> ",-" + path + beginning.replace(".", "%5C.") + "*")
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    default Reply<List<DataStreamInfo>> dataStreams() {
+        String path = METADATA
+                + IDENTITY
+                + Stream.of("indices", "failure_indices", "hidden", "system", "lifecycle")
+                        .map("metadata.data_stream.data_stream.*."::concat)
+                        .collect(Collectors.joining(","));
+        return client().ask(Request.get(path, IndexJson.DataStreams.class, IndexJson.DataStreams::list)
+                .as(Kind.TABLE));
+    }
+
+    /** The request replaces the whole lifecycle, so it repeats the other fields. */
+    @Override
+    default Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled) {
+        String lifecycles = METADATA + IDENTITY
+                + "metadata.data_stream.data_stream.*.indices,metadata.data_stream.data_stream.*.lifecycle";
+        String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
+        return client().ask(
+                        Request.get(lifecycles, IndexJson.DataStreams.class, all -> all.lifecycle(stream))
+                                .as(Kind.TABLE),
+                        stream)
+                .then(lifecycle -> lifecycle
+                        .map(fields -> sendIfSupported(Request.put(path, fields.put("enabled", enabled)), stream))
+                        .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
+    }
+
+    @Override
+    default Reply<List<AliasInfo>> aliases() {
+        return new AliasReader(client()).read();
+    }
+
+    @Override
+    default Reply<Outcome<Done>> changeAliases(List<AliasAction> actions) {
+        List<Action> typed = actions.stream().map(HttpIndices::typed).toList();
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(SERVER_TIMEOUTS, es -> es.indices()
+                                .updateAliases(aliases -> aliases.actions(typed))
+                                .acknowledged()),
+                        actions.stream()
+                                .flatMap(action -> Stream.of(action.alias(), action.index()))
+                                .toArray(String[]::new));
+    }
+
+    private static Action typed(AliasAction action) {
+        return Action.of(typed -> switch (action) {
+            case AliasAction.Add(String alias, String index, boolean writeIndex) ->
+                typed.add(add -> writeIndex // false would forbid writes where it is the only index
+                        ? add.index(index).alias(alias).isWriteIndex(true)
+                        : add.index(index).alias(alias));
+            case AliasAction.Remove(String alias, String index) ->
+                typed.remove(remove -> remove.index(index).alias(alias));
+        });
+    }
+
+    @Override
+    default Reply<Outcome<Done>> refresh(String index) {
+        String path = path(index) + "/_refresh";
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.post(path, Optional.empty(), IndexJson.Shards.class, IndexJson.Shards::refreshed),
+                        index);
+    }
+
+    /** By default, the shards of a frozen index are left out, so that none is counted. */
+    @Override
+    default Reply<Outcome<Long>> count(String index) {
+        String path = path(index) + "/_count";
+        return Outcome.then(
+                client().askRefusable(
+                                Kind.SLOW,
+                                Request.get(path, IndexJson.Shards.class, IndexJson.Shards::countedUnlessFrozen),
+                                index),
+                counted -> counted.isPresent()
+                        ? Reply.answer(new Outcome.Accepted<>(counted.get()))
+                        : client().askRefusable(
+                                        Kind.SLOW,
+                                        Request.get(
+                                                path + "?ignore_throttled=false",
+                                                IndexJson.Shards.class,
+                                                IndexJson.Shards::counted),
+                                        index));
+    }
+
+    @Override
+    default Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices) {
+        String path = "/" + ExactNameClient.encoded(indices) + "/_stats/docs?level=shards&filter_path=_shards,"
+                + "indices.*.uuid,indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no.max_seq_no";
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.get(path, IndexJson.Operations.class, IndexJson.Operations::byIndex),
+                        indices.toArray(String[]::new));
+    }
+
+    @Override
+    default Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> indices) {
+        return client().askInParts(indices, part -> Request.getMap(
+                        "/" + ExactNameClient.encoded(part) + "/_recovery",
+                        IndexJson.Recoveries.class,
+                        IndexJson.Recoveries::list)
+                .as(Kind.SLOW));
+    }
+
+    /** Some versions leave empty parts of the routing table out when a filter reaches into it. */
+    @Override
+    default Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices) {
+        return client().askInParts(
+                        indices,
+                        part -> Request.get(
+                                "/_cluster/state/routing_table/" + ExactNameClient.encoded(part)
+                                        + "?master_timeout=3s&expand_wildcards=all&ignore_unavailable=false"
+                                        + "&filter_path=routing_table",
+                                IndexJson.Routing.class,
+                                routing -> part.stream()
+                                        .map(routing.routingTable()::shardsOf)
+                                        .toList()));
+    }
+
+    @Override
+    default Reply<List<IndexShards>> systemShardStates(List<String> indices) {
+        return client().ask(Request.get(
+                        "/_cluster/state/routing_table?master_timeout=3s&filter_path=routing_table",
+                        IndexJson.Routing.class,
+                        routing -> indices.stream()
+                                .filter(routing.routingTable().indices()::containsKey)
+                                .map(routing.routingTable()::shardsOf)
+                                .toList())
+                .as(Kind.TABLE));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        new TreeMap<>(settings).forEach((key, value) -> json.put(key, value.orElse(null)));
+        String path = path(index) + "/_settings?master_timeout=20s&timeout=20s&expand_wildcards=none";
+        return client().askRefusable(Kind.SLOW, Request.put(path, json), index);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> allowWrites(String index) {
+        return putSettings(index, Map.of("index.blocks.write", Optional.empty()));
+    }
+
+    /** Versions differ in how many shards of the closed index they wait for. */
+    @Override
+    default Reply<Outcome<Done>> close(String index) {
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(ONE, es -> {
+                            CloseIndexResponse answer = es.indices()
+                                    .close(close -> close.index(index).waitForActiveShards(shards -> shards.count(0)));
+                            return answer.acknowledged()
+                                    && answer.indices().entrySet().stream() // empty if it was closed before
+                                            .allMatch(entry -> entry.getKey().equals(index)
+                                                    && entry.getValue().closed());
+                        }),
+                        index);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> open(String index) {
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(ONE, es -> es.indices()
+                                .open(open -> open.index(index).waitForActiveShards(shards -> shards.count(0)))
+                                .acknowledged()),
+                        index);
+    }
+
+    @Override
+    default Reply<Outcome<Deletion>> deleteIndex(String index) {
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(ONE, es -> es.indices()
+                                        .delete(delete -> delete.index(index))
+                                        .acknowledged())
+                                .withResult(Deletion.DELETED)
+                                .whenMissing(NO_INDEX, Deletion.NOTHING_THERE),
+                        index);
+    }
+
+    /** Some servers refuse all parameters here. */
+    @Override
+    default Reply<Outcome<Deletion>> deleteDataStream(String name) {
+        Request<Deletion> request = Request.confirmed(Map.of(), es -> es.indices()
+                        .deleteDataStream(delete -> delete.name(name))
+                        .acknowledged())
+                .withResult(Deletion.DELETED)
+                .accepting(error -> error.is(404, "resource_not_found_exception") || error.is(404, NO_INDEX)
+                        ? Optional.of(Deletion.NOTHING_THERE)
+                        : Optional.empty());
+        return sendIfSupported(request, name);
+    }
+
+    @Override
+    default Reply<Outcome<WriteBlock>> blockWrites(String index) {
+        Request<WriteBlock> request = Request.typed(
+                ONE,
+                es -> blocked(
+                        index, es.indices().addBlock(add -> add.index(index).block(IndicesBlockOptions.Write))));
+        return sendIfSupported(request, index);
+    }
+
+    /** An index that was blocked before is not listed, and no shards acknowledge it. */
+    private static WriteBlock blocked(String index, AddBlockResponse answer) {
+        boolean before = answer.indices().isEmpty();
+        boolean done = answer.indices().stream().allMatch(entry -> entry.name().equals(index) && entry.blocked());
+        require(
+                answer.acknowledged() && done && (before || answer.shardsAcknowledged()),
+                "writes may still be possible");
+        return before ? WriteBlock.THERE_BEFORE : WriteBlock.ADDED;
+    }
+
+    /** A server that does not support the request refuses it, too. */
+    private <T> Reply<Outcome<T>> sendIfSupported(Request<T> request, String name) {
+        Request<Outcome<T>> refusable = request.as(Kind.SLOW).refusable();
+        return client().ask(
+                        refusable.accepting(error -> error.isNoSuchRequest()
+                                ? Optional.of(new Refused<>(ErrorResponse.ofUnknown(error)))
+                                : refusable.errors().read(error)),
+                        name);
+    }
+
+    @Override
+    default Reply<ClusterCapacity> capacity() {
+        String settings = HttpElasticsearch.SETTINGS_WITH_SHARD_LIMIT;
+        String disks = "/_nodes/stats/fs?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.roles,nodes.*.fs.total";
+        String open = "/_cluster/health?master_timeout=3s&timeout=3s&expand_wildcards=open,hidden";
+        return client().ask(Request.get(settings, SettingsJson.class, rules -> rules))
+                .then(rules -> client().ask(
+                                Request.get(disks, ClusterJson.Disks.class, ClusterJson.Disks::ofWholeIndices))
+                        .then(capacity -> client().ask(Request.get(
+                                open, ClusterHealth.class, health -> rules.capacity(capacity, openShards(health))))));
+    }
+
+    /** Other distributions have no lifecycle policies and no license. */
+    @Override
+    default Reply<ClusterFeatures> features() {
+        String nodes = "/_nodes/plugins?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.host,nodes.*.ip,"
+                + "nodes.*.roles,nodes.*.attributes,nodes.*.plugins.name";
+        String policies = METADATA + IDENTITY + "metadata.index_lifecycle.policies.*.version";
+        Request<Optional<String>> license = Request.get(
+                        "/_license?filter_path=license.type", FeaturesJson.License.class, FeaturesJson.License::type)
+                .accepting(error -> Optional.of(Optional.empty()));
+        return client().ask(Request.get(nodes, FeaturesJson.Nodes.class, answer -> answer)
+                        .as(Kind.SLOW))
+                .then(installed -> client().ask(
+                                Request.get(policies, FeaturesJson.Policies.class, FeaturesJson.Policies::names)
+                                        .as(Kind.SLOW))
+                        .then(names -> client().ask(license)
+                                .then(type -> Reply.answer(new ClusterFeatures(
+                                        installed.dataNodes(), installed.commonPlugins(), names, type)))));
+    }
+
+    private static long openShards(ClusterHealth health) {
+        require(!health.timedOut(), "the shards were not counted in time");
+        return (long) health.activeShards() + health.initializingShards() + health.unassignedShards();
+    }
+
+    /** An index with {@code index.disable_sequence_numbers} refuses the first search. */
+    @Override
+    default Reply<Outcome<List<Document>>> sample(String index, int size) {
+        return Outcome.then(
+                keys(index, DocumentJson.sampleQuery(size, true))
+                        .then(outcome -> outcome instanceof Refused<List<DocumentKey>>(var why)
+                                        && why.type().equals("search_phase_execution_exception")
+                                ? keys(index, DocumentJson.sampleQuery(size, false))
+                                : Reply.answer(outcome)),
+                keys -> read(index, keys));
+    }
+
+    private Reply<Outcome<List<DocumentKey>>> keys(String index, String search) {
+        String path = path(index) + "/_search?allow_partial_search_results=false";
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.post(
+                                path, Optional.of(search), DocumentJson.Sampled.class, sampled -> sampled.of(index)),
+                        index);
+    }
+
+    @Override
+    default Reply<Outcome<Documents>> documents(String index, List<DocumentKey> keys) {
+        return Outcome.map(read(index, keys), found -> {
+            Set<DocumentKey> there = found.stream().map(Document::key).collect(Collectors.toSet());
+            return new Documents(
+                    found, keys.stream().filter(key -> !there.contains(key)).toList());
+        });
+    }
+
+    private Reply<Outcome<List<Document>>> read(String index, List<DocumentKey> keys) {
+        List<Request<List<Document>>> parts = new ArrayList<>();
+        for (int from = 0; from < keys.size(); from += AT_ONCE) {
+            List<DocumentKey> part = keys.subList(from, Math.min(from + AT_ONCE, keys.size()));
+            Optional<String> json = Optional.of(DocumentJson.read(part));
+            parts.add(Request.post(path(index) + "/_mget", json, DocumentJson.Read.class, read -> read.of(index, part))
+                    .as(Kind.SLOW));
+        }
+        return client().askAll(parts, List.of(index));
+    }
+
+    private static String path(String index) {
+        return "/" + ExactNameClient.encoded(index);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.shardwright.elasticsearch.index;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.Reply.Answer;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
+import dev.shardwright.elasticsearch.http.Limits.Kind;
+import dev.shardwright.elasticsearch.http.Request;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Requests about old indices. */
+public interface HttpLifecycle extends LifecycleApi {
+    /** The connection to the cluster. */
+    ExactNameClient client();
+
+    @Override
+    default Reply<ClusterHealth> health() {
+        return client().ask(Request.get(HttpElasticsearch.HEALTH, ClusterHealth.class, health -> health));
+    }
+
+    @Override
+    default Reply<Boolean> isMerging() {
+        return client().ask(Request.get(
+                "/_tasks?actions=indices:admin/forcemerge*", LifecycleJson.Tasks.class, LifecycleJson.Tasks::any));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> merge(String index) {
+        String path = "/" + ExactNameClient.encoded(index) + "/_forcemerge?max_num_segments=1";
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.post(path, Optional.empty(), IndexJson.Shards.class, IndexJson.Shards::refreshed),
+                        index);
+    }
+
+    @Override
+    default Reply<Outcome<List<IndexSegments>>> segments(List<String> indices) {
+        return client().askInParts(indices, part -> Request.get(
+                        "/" + ExactNameClient.encoded(part) + "/_stats/segments,store?level=shards"
+                                + "&filter_path=_shards,indices.*.shards.*.routing.node,"
+                                + "indices.*.shards.*.segments.count,indices.*.shards.*.store.size_in_bytes",
+                        LifecycleJson.Segments.class,
+                        LifecycleJson.Segments::list)
+                .as(Kind.SLOW));
+    }
+
+    @Override
+    default Reply<Map<String, Instant>> rollovers() {
+        return client().ask(Request.get(
+                        HttpIndices.METADATA + HttpIndices.IDENTITY + "metadata.indices.*.rollover_info.*.time",
+                        LifecycleJson.Rollovers.class,
+                        LifecycleJson.Rollovers::latest)
+                .as(Kind.TABLE));
+    }
+
+    /** Amazon's service with Elasticsearch has an older path. Elasticsearch itself has neither, and no such policies. */
+    @Override
+    default Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices) {
+        Reply<Outcome<List<IndexPolicy>>> now = policies("/_plugins", indices);
+        Reply<Outcome<List<IndexPolicy>>> reply = isNone(now) ? policies("/_opendistro", indices) : now;
+        return isNone(reply)
+                ? Reply.answer(new Accepted<>(indices.stream()
+                        .map(index -> new IndexPolicy(index, Optional.empty()))
+                        .toList()))
+                : reply;
+    }
+
+    private Reply<Outcome<List<IndexPolicy>>> policies(String plugins, List<String> indices) {
+        return client().askInParts(indices, part -> Request.getMap(
+                        plugins + "/_ism/explain/" + ExactNameClient.encoded(part),
+                        JsonNode.class,
+                        explained -> LifecycleJson.policies(explained, part))
+                .accepting(error -> error.isNoSuchRequest() ? Optional.of(List.of()) : Optional.empty())
+                .as(Kind.SLOW));
+    }
+
+    /** An answer is never empty. */
+    private static boolean isNone(Reply<Outcome<List<IndexPolicy>>> reply) {
+        return reply instanceof Answer<Outcome<List<IndexPolicy>>>(Accepted<List<IndexPolicy>>(var list))
+                && list.isEmpty();
+    }
+
+    @Override
+    default Reply<Outcome<List<NewestDate>>> newestDates(List<String> indices, String field) {
+        return client().askInParts(indices, part -> Request.post(
+                        "/" + ExactNameClient.encoded(part) + "/_search?allow_partial_search_results=false",
+                        Optional.of(newest(field, part.size()).toString()),
+                        LifecycleJson.Dates.class,
+                        LifecycleJson.Dates::list)
+                .as(Kind.SLOW));
+    }
+
+    private static ObjectNode newest(String field, int indices) {
+        ObjectNode search = JsonNodeFactory.instance.objectNode().put("size", 0).put("track_total_hits", false);
+        ObjectNode byIndex = search.putObject("aggs").putObject("indices");
+        byIndex.putObject("terms").put("field", "_index").put("size", indices);
+        byIndex.putObject("aggs")
+                .putObject("newest")
+                .putObject("max")
+                .put("field", field)
+                .put("format", "strict_date_optional_time");
+        return search;
+    }
+}

@@ -1,0 +1,173 @@
+package dev.shardwright.elasticsearch.selection;
+
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.index.IndexList.Unreadable;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a list of names selects on one cluster.
+ *
+ * @param names   indices and data streams to ask for by name; those that belong to a data stream are not listed again
+ * @param indices every readable index in it, those of data streams included
+ * @param unreadable the indices in it whose settings are not known. They are in {@code names} like all others
+ * @param missing names that are listed and select nothing
+ * @param system  names that are listed and stand for system indices, which the server stores only with their feature
+ * @param members the indices of each selected data stream
+ */
+public record Selection(
+        List<String> names,
+        List<IndexDetails> indices,
+        List<Unreadable> unreadable,
+        List<String> missing,
+        List<String> system,
+        Map<String, List<String>> members) {
+    private static final Pattern WITHOUT_FEATURES = Pattern.compile("7\\.([0-9]|1[01])\\..*");
+
+    /** A selection without data streams. */
+    public Selection(
+            List<String> names,
+            List<IndexDetails> indices,
+            List<Unreadable> unreadable,
+            List<String> missing,
+            List<String> system) {
+        this(names, indices, unreadable, missing, system, Map.of());
+    }
+
+    /** What decides whether an index is selected. */
+    private record Candidate(String name, List<String> aliases, boolean hidden, boolean system) {
+        /** An index that may be hidden is selected, because it must not be missing in a backup. */
+        static List<Candidate> of(IndexList list) {
+            return Stream.concat(
+                            list.readable().stream()
+                                    .map(i -> new Candidate(
+                                            i.name(),
+                                            i.aliases(),
+                                            i.hidden(),
+                                            i.system().orElse(false))),
+                            list.unreadable().stream()
+                                    .map(i -> new Candidate(i.name(), i.aliases(), false, i.system())))
+                    .toList();
+        }
+    }
+
+    /** Asks a cluster. */
+    public static Reply<Outcome<Selection>> on(DataApi api, Expressions wanted) {
+        return Outcome.then(
+                api.listIndices(),
+                indices -> Outcome.then(
+                        Outcome.accepted(api.dataStreams()),
+                        streams -> Outcome.map(
+                                Outcome.accepted(hasFeatures(api, indices)),
+                                features -> of(wanted, indices, streams, features))));
+    }
+
+    /** Elasticsearch since 7.12 refuses system indices by name. Other servers store them like any index. */
+    private static Reply<Boolean> hasFeatures(DataApi api, IndexList indices) {
+        return Candidate.of(indices).stream().noneMatch(Candidate::system)
+                ? Reply.answer(false)
+                : api.identity()
+                        .then(server -> Reply.answer(server.distribution() == ServerIdentity.Distribution.ELASTICSEARCH
+                                && !WITHOUT_FEATURES.matcher(server.version()).matches()));
+    }
+
+    public List<String> streams() {
+        Set<String> named = Stream.concat(
+                        indices.stream().map(IndexDetails::name),
+                        unreadable.stream().map(Unreadable::name))
+                .collect(Collectors.toSet());
+        return names.stream().filter(name -> !named.contains(name)).toList();
+    }
+
+    /**
+     * Resolves the names. Aliases select their indices.
+     *
+     * @param features whether the server stores system indices only with their feature: then no pattern selects them
+     */
+    public static Selection of(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
+        List<Candidate> indices = Candidate.of(list);
+        return features
+                ? of(
+                        wanted,
+                        list,
+                        indices.stream().filter(i -> !i.system()).toList(),
+                        streams.stream().filter(s -> !s.system()).toList(),
+                        names(
+                                indices.stream().filter(Candidate::system).toList(),
+                                streams.stream().filter(DataStreamInfo::system).toList()))
+                : of(wanted, list, indices, streams, Set.of());
+    }
+
+    private static Selection of(
+            Expressions wanted,
+            IndexList list,
+            List<Candidate> indices,
+            List<DataStreamInfo> streams,
+            Set<String> system) {
+        Set<String> ofAnyStream =
+                streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
+        List<DataStreamInfo> chosenStreams = streams.stream()
+                .filter(s -> wanted.selects(s.name(), isOfElasticsearch(s)))
+                .toList();
+        Set<String> ofChosenStreams =
+                chosenStreams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
+        Set<String> plain = wanted.plainNames().collect(Collectors.toSet());
+        Predicate<Candidate> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream));
+        Set<String> chosen = indices.stream()
+                .filter(i -> ofChosenStreams.contains(i.name()) || byName.test(i))
+                .map(Candidate::name)
+                .collect(Collectors.toSet());
+        List<String> names = Stream.concat(
+                        chosenStreams.stream().map(DataStreamInfo::name),
+                        chosen.stream().filter(n -> !ofChosenStreams.contains(n)))
+                .sorted()
+                .toList();
+        Set<String> unknown = new TreeSet<>(plain);
+        unknown.removeAll(names(indices, streams));
+        return new Selection(
+                names,
+                list.readable().stream().filter(i -> chosen.contains(i.name())).toList(),
+                list.unreadable().stream()
+                        .filter(i -> chosen.contains(i.name()))
+                        .toList(),
+                unknown.stream().filter(n -> !system.contains(n)).toList(),
+                unknown.stream().filter(system::contains).toList(),
+                chosenStreams.stream().collect(Collectors.toMap(DataStreamInfo::name, DataStreamInfo::all)));
+    }
+
+    private static Set<String> names(List<Candidate> indices, List<DataStreamInfo> streams) {
+        Set<String> names = new HashSet<>();
+        indices.forEach(i -> {
+            names.add(i.name());
+            names.addAll(i.aliases());
+        });
+        streams.forEach(s -> names.add(s.name()));
+        return names;
+    }
+
+    private static boolean isHidden(Candidate index, Set<String> ofAnyStream) {
+        return index.hidden() || index.system() || isDotted(index.name()) || ofAnyStream.contains(index.name());
+    }
+
+    /** A data stream that a user has hidden stays in every backup: leaving it out must be the user's decision. */
+    private static boolean isOfElasticsearch(DataStreamInfo stream) {
+        return isDotted(stream.name()) || (stream.hidden() && stream.name().startsWith("ilm-history-"));
+    }
+
+    private static boolean isDotted(String name) {
+        return name.startsWith(".");
+    }
+}

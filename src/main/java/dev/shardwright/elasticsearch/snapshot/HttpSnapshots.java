@@ -1,0 +1,258 @@
+package dev.shardwright.elasticsearch.snapshot;
+
+import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
+import co.elastic.clients.json.JsonData;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Outcome.Refused;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.Reply.Answer;
+import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
+import dev.shardwright.elasticsearch.http.Limits.Kind;
+import dev.shardwright.elasticsearch.http.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Requests about repositories and snapshots. */
+public interface HttpSnapshots extends SnapshotApi {
+    String NO_REPOSITORY = "repository_missing_exception";
+    String NO_SNAPSHOT = "snapshot_missing_exception";
+    Map<String, String> SERVER_TIMEOUTS = Map.of("master_timeout", "20s");
+
+    /** An empty list would mean all indices. */
+    List<String> NO_INDICES = List.of("*", "-*");
+
+    List<String> NO_FEATURES = List.of("none");
+
+    /** The connection to the cluster. */
+    ExactNameClient client();
+
+    /** Some distributions do not answer at the root of their address. Other requests have the same information. */
+    @Override
+    default Reply<ServerIdentity> identity() {
+        String cluster = "/_cluster/state/version?master_timeout=3s&filter_path=cluster_name,cluster_uuid";
+        String master = "/_nodes/_master?timeout=3s&filter_path=nodes.*.version"; // the master restores
+        Reply<ServerIdentity> identity =
+                client().ask(Request.get("/", ServerIdentity.Root.class, ServerIdentity.Root::identity));
+        return identity instanceof Failure<ServerIdentity>(var problem, var message)
+                        && problem == FailureKind.UNEXPECTED
+                ? client().ask(Request.get(cluster, ServerIdentity.Cluster.class, named -> named))
+                        .then(named -> client().ask(Request.get(master, ServerIdentity.Master.class, named::identity)))
+                : identity;
+    }
+
+    @Override
+    default Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings) {
+        ObjectNode repository = JsonNodeFactory.instance.objectNode().put("type", type);
+        ObjectNode inner = repository.putObject("settings");
+        new TreeMap<>(settings).forEach(inner::put);
+        String path = path(name) + "?verify=false&master_timeout=20s&timeout=20s";
+        return client().askRefusable(Kind.SLOW, Request.put(path, repository), name);
+    }
+
+    @Override
+    default Reply<Optional<RepositoryInfo>> repository(String name) {
+        Request<Optional<RepositoryInfo>> request = Request.getMap(
+                path(name) + "?master_timeout=3s",
+                SnapshotJson.Repository.class,
+                repositories -> Optional.of(SnapshotJson.Repository.info(repositories, name)));
+        return client().ask(request.whenMissing(NO_REPOSITORY, Optional.empty()), name);
+    }
+
+    @Override
+    default Reply<Map<String, RepositoryInfo>> repositories() {
+        return client().ask(Request.getMap(
+                "/_snapshot?master_timeout=3s", SnapshotJson.Repository.class, SnapshotJson.Repository::all));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> deleteRepository(String name) {
+        Request<Done> request = Request.confirmed(Map.of("master_timeout", "3s", "timeout", "3s"), es -> es.snapshot()
+                .deleteRepository(delete -> delete.name(name))
+                .acknowledged());
+        return client().askRefusable(Kind.USUAL, request.whenMissing(NO_REPOSITORY, new Done()), name);
+    }
+
+    /**
+     * A verification writes files. Only Amazon can write to its own repositories, so it is sufficient that the master
+     * can read them.
+     */
+    @Override
+    default Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
+        if (SnapshotJson.isOfAmazon(name)) {
+            return Outcome.map(snapshots(name), all -> List.of(new VerifiedNode("master", "master")));
+        }
+        String path = path(name) + "/_verify?master_timeout=20s&timeout=20s";
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.post(path, Optional.empty(), SnapshotJson.Verified.class, SnapshotJson.Verified::list),
+                        name);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot snapshot) {
+        Map<String, JsonData> metadata = new TreeMap<>();
+        snapshot.metadata().forEach((key, value) -> metadata.put(key, JsonData.of(value)));
+        List<String> indices = snapshot.indices().isEmpty() ? NO_INDICES : snapshot.indices();
+        List<String> features =
+                snapshot.featureStates().isEmpty() && !snapshot.globalState() ? NO_FEATURES : snapshot.featureStates();
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
+                                .create(create -> {
+                                    // Without this list, the snapshot has all features that belong to the global state.
+                                    if (!features.isEmpty()) {
+                                        create.featureStates(features);
+                                    }
+                                    return create.repository(repository)
+                                            .snapshot(name)
+                                            .waitForCompletion(false)
+                                            .indices(indices)
+                                            .ignoreUnavailable(snapshot.ignoreUnavailable())
+                                            .partial(snapshot.partial())
+                                            .includeGlobalState(snapshot.globalState())
+                                            .metadata(metadata);
+                                })
+                                .accepted()),
+                        repository,
+                        name);
+    }
+
+    @Override
+    default Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
+        Request<Optional<SnapshotInfo>> request = Request.get(
+                path(repository, name) + "?master_timeout=3s",
+                SnapshotJson.Snapshots.class,
+                snapshots -> Optional.of(snapshots.only(name)));
+        return client().askRefusable(Kind.SLOW, request.whenMissing(NO_SNAPSHOT, Optional.empty()), repository, name);
+    }
+
+    @Override
+    default Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository) {
+        return snapshots(repository, "");
+    }
+
+    @Override
+    default Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
+        return snapshots(repository, "&sort=start_time&order=desc&size=" + most);
+    }
+
+    private Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository, String selection) {
+        String path = path(repository) + "/_all?master_timeout=3s" + selection;
+        return client().askRefusable(
+                        Kind.TABLE,
+                        Request.get(path, SnapshotJson.Snapshots.class, SnapshotJson.Snapshots::list),
+                        repository);
+    }
+
+    @Override
+    default Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name) {
+        Request<Optional<SnapshotProgress>> request = Request.get(
+                path(repository, name) + "/_status?master_timeout=3s&filter_path=snapshots.snapshot,"
+                        + "snapshots.uuid,snapshots.state,snapshots.shards_stats,snapshots.stats",
+                SnapshotJson.Statuses.class,
+                statuses -> Optional.of(statuses.only(name)));
+        return client().askRefusable(Kind.SLOW, request.whenMissing(NO_SNAPSHOT, Optional.empty()), repository, name);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
+        Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
+                .delete(delete -> delete.repository(repository).snapshot(name))
+                .acknowledged());
+        return client().askRefusable(Kind.SLOW, request.whenMissing(NO_SNAPSHOT, new Done()), repository, name);
+    }
+
+    /**
+     * By default, the global state includes the state of features, so {@code none} is requested. A server without
+     * feature states refuses that parameter, and gets the request again without it.
+     */
+    @Override
+    default Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
+        if (restore.indices().isEmpty() && !restore.globalState() && NO_FEATURES.containsAll(restore.featureStates())) {
+            return Reply.failure(
+                    FailureKind.UNEXPECTED,
+                    "The request was not sent: a restore without indices would restore all of them.");
+        }
+        boolean refuseFeatures = restore.featureStates().isEmpty() && restore.globalState();
+        Reply<Outcome<Done>> reply =
+                startRestore(repository, snapshot, restore, refuseFeatures ? NO_FEATURES : restore.featureStates());
+        return refuseFeatures
+                        && reply instanceof Answer<Outcome<Done>>(Refused<Done>(ErrorResponse error))
+                        && error.status() == 400
+                        && error.reason().equals("Unknown parameter feature_states")
+                ? startRestore(repository, snapshot, restore, List.of())
+                : reply;
+    }
+
+    private Reply<Outcome<Done>> startRestore(
+            String repository, String snapshot, NewRestore wanted, List<String> features) {
+        Request<Done> request = Request.confirmed(
+                SERVER_TIMEOUTS,
+                es -> hasStarted(es.snapshot().restore(restore -> {
+                    wanted.renaming().ifPresent(name -> restore.renamePattern(name.pattern())
+                            .renameReplacement(name.replacement()));
+                    if (!features.isEmpty()) {
+                        restore.featureStates(features);
+                    }
+                    if (!wanted.leftOut().isEmpty()) {
+                        restore.ignoreIndexSettings(wanted.leftOut());
+                    }
+                    return restore.repository(repository)
+                            .snapshot(snapshot)
+                            .waitForCompletion(false)
+                            .indices(wanted.indices().isEmpty() ? NO_INDICES : wanted.indices())
+                            .ignoreUnavailable(false)
+                            .partial(wanted.partial())
+                            .includeAliases(wanted.aliases())
+                            .includeGlobalState(wanted.globalState());
+                })));
+        return client().askRefusable(
+                        Kind.SLOW,
+                        request,
+                        Stream.concat(Stream.of(repository, snapshot), wanted.indices().stream())
+                                .toArray(String[]::new));
+    }
+
+    /** A restore without shards has ended at once, and the server answers with its result. */
+    private static boolean hasStarted(RestoreResponse answer) {
+        return Boolean.TRUE.equals(answer.accepted())
+                || (answer.snapshot() != null && answer.snapshot().indices().isEmpty());
+    }
+
+    /** The filter removes an empty list. Only the answer without it shows that there are no templates. */
+    @Override
+    default Reply<Outcome<Map<String, String>>> marks() {
+        String all = "/_component_template?master_timeout=3s";
+        String filtered = all + "&filter_path=component_templates.name,component_templates.component_template._meta";
+        return Outcome.then(
+                client().ask(Request.get(filtered, MarkJson.class, MarkJson::marks)
+                        .as(Kind.TABLE)
+                        .refusable()),
+                marks -> marks.isPresent()
+                        ? Reply.answer(new Outcome.Accepted<>(marks.get()))
+                        : client().ask(Request.get(all, MarkJson.class, MarkJson::required)
+                                .as(Kind.TABLE)
+                                .refusable()));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> putMark(String name, String text) {
+        String path = "/_component_template/" + ExactNameClient.encoded(MarkJson.PREFIX + name) + "?master_timeout=20s";
+        return client().askRefusable(Kind.SLOW, Request.put(path, MarkJson.template(text)), name);
+    }
+
+    private static String path(String... names) {
+        return "/_snapshot/"
+                + String.join(
+                        "/", Stream.of(names).map(ExactNameClient::encoded).toList());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.shardwright.elasticsearch.snapshot;
+
+import dev.shardwright.api.snapshot.RestoreSpec;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A restore to start.
+ *
+ * @param indices       names of the indices and data streams to restore; none if only features or the global
+ *     state are restored
+ * @param partial       whether shards that are missing in the snapshot become empty; otherwise the restore fails
+ * @param renaming      how the names change; empty if they stay the same
+ * @param aliases       whether the aliases of the indices are restored
+ * @param globalState   whether cluster settings, templates and so on are restored
+ * @param featureStates features whose system indices are restored. OpenSearch has no features, and refuses a request
+ *     with one
+ * @param leftOut       settings of the indices that are not restored
+ */
+public record NewRestore(
+        List<String> indices,
+        boolean partial,
+        Optional<Renaming> renaming,
+        boolean aliases,
+        boolean globalState,
+        List<String> featureStates,
+        List<String> leftOut) {
+    private static final String POLICY = "index.lifecycle.name";
+
+    /** The restore of these indices and data streams with the options of a spec. */
+    public static NewRestore of(RestoreSpec spec, List<String> indices) {
+        Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());
+        if (spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove) {
+            leftOut.add(POLICY); // a setting that no index has is ignored
+        }
+        return new NewRestore(
+                indices,
+                spec.partial(),
+                Optional.ofNullable(spec.rename()).map(r -> new Renaming(r.pattern(), r.replacement())),
+                spec.includeAliases(),
+                spec.includeGlobalState(),
+                spec.featureStates(),
+                List.copyOf(leftOut));
+    }
+
+    /**
+     * A change of names.
+     *
+     * @param pattern     a regular expression of Java for any part of a name
+     * @param replacement the replacement for this part; {@code $1} is the first group
+     */
+    public record Renaming(String pattern, String replacement) {}
+}

@@ -1,0 +1,70 @@
+package dev.shardwright.elasticsearch.snapshot;
+
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Requests about repositories and snapshots, to any Elasticsearch since 7.10 or OpenSearch. A call never throws. It
+ * blocks for at most 5 seconds, 30 where other nodes or a repository take part, or 60 for a list of snapshots.
+ *
+ * <p>A name identifies exactly one thing. With a pattern, a list, or a special name such as {@code _all}, nothing is sent
+ * and the call fails with UNEXPECTED.
+ */
+public interface SnapshotApi {
+
+    /** Name, version and distribution of the server. */
+    Reply<ServerIdentity> identity();
+
+    /**
+     * Registers a repository or changes its registration. No node checks whether it can use it.
+     *
+     * @param type {@code s3}, {@code fs} and so on
+     */
+    Reply<Outcome<Done>> putRepository(String name, String type, Map<String, String> settings);
+
+    /** The registration of a repository; empty when there is none. */
+    Reply<Optional<RepositoryInfo>> repository(String name);
+
+    /** All registrations, by name. */
+    Reply<Map<String, RepositoryInfo>> repositories();
+
+    /** Removes the registration of a repository, if there is one. Its content stays. */
+    Reply<Outcome<Done>> deleteRepository(String name);
+
+    /** Makes every node that needs the repository use it. Refused when one of them cannot. */
+    Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name);
+
+    /** Starts a snapshot, and does not wait for its end. */
+    Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot snapshot);
+
+    /** A snapshot, complete or in progress; empty when there is none of this name. */
+    Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name);
+
+    /** All snapshots of a repository, also those in progress. */
+    Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository);
+
+    /** The newest snapshots of a repository, also those in progress. Only Elasticsearch since 7.14 has this request. */
+    Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most);
+
+    /** The progress of a snapshot; empty when there is none of this name. Expensive when the snapshot is complete. */
+    Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name);
+
+    /** Deletes a snapshot, if it exists. One in progress is cancelled. */
+    Reply<Outcome<Done>> deleteSnapshot(String repository, String name);
+
+    /** Starts a restore, and does not wait for its end. Nothing is restored unless all of it can start. */
+    Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore);
+
+    /** The texts that {@link #putMark} has stored, by name. */
+    Reply<Outcome<Map<String, String>>> marks();
+
+    /** Stores a text in the cluster state, or replaces it. A restore of the global state replaces all of them. */
+    Reply<Outcome<Done>> putMark(String name, String text);
+
+    /** A node that has shown that it can use a repository. */
+    record VerifiedNode(String id, String name) {}
+}

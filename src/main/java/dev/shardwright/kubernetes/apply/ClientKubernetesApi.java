@@ -1,0 +1,67 @@
+package dev.shardwright.kubernetes.apply;
+
+import dev.shardwright.kubernetes.cache.TrimmedItemStore;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Map;
+import java.util.Optional;
+
+/** The Kubernetes API, through the client. */
+public final class ClientKubernetesApi implements KubernetesApi {
+    private final KubernetesClient client;
+    private final PodSpecValidation pods;
+
+    /**
+     * Uses this client, but repeats a failed request only once. By default, the client repeats it ten times, which takes more
+     * than 20 seconds. The API server answers 500 to some objects that it never accepts, and the reconciler retries anyway.
+     */
+    public ClientKubernetesApi(KubernetesClient client) {
+        this.client = client.newClient(
+                        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+                                .withRequestRetryBackoffLimit(1)
+                                .build())
+                .adapt(KubernetesClient.class);
+        this.pods = new PodSpecValidation(this.client);
+    }
+
+    @Override
+    public <T extends HasMetadata> T apply(T object) {
+        pods.check(object);
+        return TrimmedItemStore.trimmed(client.resource(object).patch(ServerSideApply.FORCED));
+    }
+
+    @Override
+    public <T extends HasMetadata> T create(T object) {
+        pods.check(object);
+        return TrimmedItemStore.trimmed(client.resource(object).create());
+    }
+
+    @Override
+    public <T extends HasMetadata> T patchMetadata(
+            T object, Map<String, String> labels, Map<String, String> annotations) {
+        String version = object.getMetadata().getResourceVersion();
+        Map<String, Object> metadata = Map.of("resourceVersion", version, "labels", labels, "annotations", annotations);
+        return TrimmedItemStore.trimmed(client.resource(object)
+                .patch(ServerSideApply.MERGE, Serialization.asJson(Map.of("metadata", metadata))));
+    }
+
+    @Override
+    public void dryRun(HasMetadata object) {
+        client.resource(object).dryRun().patch(ServerSideApply.FORCED);
+        pods.check(object);
+    }
+
+    @Override
+    public <T extends HasMetadata> Optional<T> read(T like) {
+        return Optional.ofNullable(client.resource(like).get());
+    }
+
+    @Override
+    public void delete(HasMetadata object) {
+        client.resource(object)
+                .lockResourceVersion(object.getMetadata().getResourceVersion())
+                .delete();
+    }
+}

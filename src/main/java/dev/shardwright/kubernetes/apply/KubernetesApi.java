@@ -1,0 +1,48 @@
+package dev.shardwright.kubernetes.apply;
+
+import dev.shardwright.kubernetes.Labels;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The requests to the Kubernetes API that write or that do not use the caches. Every method throws
+ * KubernetesClientException if the API server refuses the request or cannot be reached.
+ */
+public interface KubernetesApi {
+
+    /** Server-side apply of the operator's own fields, with force. A resourceVersion is a precondition. */
+    <T extends HasMetadata> T apply(T object);
+
+    /** Creates an object. Fails with 409 if there is one with the same name. */
+    <T extends HasMetadata> T create(T object);
+
+    /**
+     * Changes labels and annotations of exactly this version of the object. Other fields do not change. A null removes
+     * the label or annotation, whoever set it.
+     */
+    <T extends HasMetadata> T patchMetadata(T object, Map<String, String> labels, Map<String, String> annotations);
+
+    /** Asks the API server in a dry run whether it accepts the object. */
+    void dryRun(HasMetadata object);
+
+    /** Reads the object with the same kind, namespace and name from the API server. */
+    <T extends HasMetadata> Optional<T> read(T like);
+
+    /** Deletes exactly this version of the object: its resourceVersion is a precondition. */
+    void delete(HasMetadata object);
+
+    /** Sets the labels by which the caches find an object. Sends no request if the object has them. */
+    default void restoreLabels(HasMetadata object, Map<String, String> labels) {
+        Map<String, String> changes = new HashMap<>(labels);
+        if (labels.containsKey(Labels.CLUSTER)) {
+            changes.put(Labels.KIBANA, null); // the caches of clusters exclude objects with this label
+        }
+        changes.entrySet()
+                .removeIf(label -> Labels.label(object, label.getKey()).equals(Optional.ofNullable(label.getValue())));
+        if (!changes.isEmpty()) {
+            patchMetadata(object, changes, Map.of());
+        }
+    }
+}

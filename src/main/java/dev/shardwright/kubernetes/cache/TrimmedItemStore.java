@@ -1,0 +1,45 @@
+package dev.shardwright.kubernetes.cache;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Stores the objects of an informer without their managed fields, which are more than half of their size, and without
+ * other fields that the operator does not read.
+ */
+public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStore<R> {
+    /**
+     * How many objects an informer requests at once. All pods of a thousand clusters in one answer are 58 MB, and need
+     * ten times as much memory as objects before the first one can be reduced.
+     */
+    public static final long PAGE = 200;
+
+    private final Consumer<? super R> trimmer;
+
+    public TrimmedItemStore() {
+        this(object -> {});
+    }
+
+    /** @param trimmer removes more fields from each object */
+    public TrimmedItemStore(Consumer<? super R> trimmer) {
+        super(Cache::metaNamespaceKeyFunc);
+        this.trimmer = trimmer;
+    }
+
+    @Override
+    public R put(String key, R object) {
+        trimmer.accept(object);
+        return super.put(key, trimmed(object));
+    }
+
+    /** The object without managed fields, and without reserved memory for fields that it does not have. */
+    public static <R extends HasMetadata> R trimmed(R object) {
+        // ClientJson does not read managed fields. This also frees their empty list.
+        object.getMetadata().setManagedFields(List.of());
+        UnknownFields.share(object);
+        return object;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.shardwright.kubernetes.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.shardwright.api.ConditionType;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes conditions readable for Flux and Helm. Their library kstatus reports a failure only for {@code Stalled}, and
+ * waits without an end for a resource that is merely not ready.
+ */
+public final class DeploymentHealth {
+    /** These reasons end when another resource is ready. The health check for Argo CD has the same list. */
+    public static final Set<String> WAITS_FOR_ANOTHER = Set.of(
+            "ClusterMissing", "ClusterNotFormed", "InUse", "RepositoryMissing", "RepositoryNotReady", "UnknownClient");
+
+    private static final String OBSERVED = "observedGeneration";
+    private static final int NEVER = -1;
+
+    private DeploymentHealth() {}
+
+    /**
+     * The status that the API server gives to a resource without one. For kstatus, a resource without a status is healthy,
+     * and this one is in progress. The operator reads it as no status.
+     */
+    public static JsonNode defaultStatus() {
+        return JsonNodeFactory.instance.objectNode().put(OBSERVED, NEVER);
+    }
+
+    public static boolean isDefaultStatus(JsonNode status) {
+        return status.size() == 1 && status.path(OBSERVED).asLong() == NEVER;
+    }
+
+    /** For a kind whose result is Ready: this condition, the others, and Stalled if a user must correct something. */
+    public static List<Condition> withStalled(Condition ready, Condition... others) {
+        List<Condition> all = new ArrayList<>(List.of(ready));
+        all.addAll(List.of(others));
+        if (ready.getStatus().equals("False") && !WAITS_FOR_ANOTHER.contains(ready.getReason())) {
+            all.add(new ConditionBuilder(ready)
+                    .withType(ConditionType.Stalled.name())
+                    .withStatus("True")
+                    .build());
+        }
+        return List.copyOf(all);
+    }
+
+    /** If Reconciling and Stalled are both True, kstatus uses the first one. So they change places if necessary. */
+    public static List<Condition> stalledFirst(List<Condition> conditions) {
+        int reconciling = indexOfTrue(conditions, ConditionType.Reconciling);
+        int stalled = indexOfTrue(conditions, ConditionType.Stalled);
+        List<Condition> ordered = new ArrayList<>(conditions);
+        if (reconciling >= 0 && reconciling < stalled) {
+            ordered.add(reconciling, ordered.remove(stalled));
+        }
+        return List.copyOf(ordered);
+    }
+
+    private static int indexOfTrue(List<Condition> conditions, ConditionType type) {
+        return Conditions.find(conditions, type.name())
+                .filter(condition -> condition.getStatus().equals("True"))
+                .map(conditions::indexOf)
+                .orElse(-1);
+    }
+}
