@@ -47,13 +47,13 @@ class ArchitectureTest {
                             "io.javaoperatorsdk..",
                             "org.apache.hc..",
                             "co.elastic..",
-                            "dev.shardwright.workflow..",
+                            "dev.shardwright.workflow",
                             "dev.shardwright.elasticsearch.http..",
                             "java.net..",
                             "jakarta..",
                             "io.quarkus..")
                     .or(nameMatching(
-                            "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References)"))
+                            "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References|Workflows|Reconciler)"))
                     .or(resideInAPackage("dev.shardwright.elasticsearch..")
                             .and(DescribedPredicate.describe(
                                     "talk to Elasticsearch",
