@@ -7,9 +7,12 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +24,9 @@ import java.util.stream.Stream;
 /**
  * The Secrets in the specs of resources. There is one watch for each Secret, by name, so the operator does not store
  * other Secrets of the Kubernetes cluster in memory.
+ *
+ * <p>The lock guards only the maps. Watches are started and stopped outside of it, so a slow request delays only the
+ * resources that name this Secret.
  */
 public final class NamedSecrets implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-.a-z0-9]*[a-z0-9])?");
@@ -36,7 +42,17 @@ public final class NamedSecrets implements AutoCloseable {
         this.onChange = onChange;
     }
 
-    private record Watched(SharedIndexInformer<Secret> informer, Set<ResourceID> users) {}
+    private record Watched(SharedRequest<SharedIndexInformer<Secret>> start, Set<ResourceID> users) {
+        /** Waits until the watch has started. A stopped watch still has its last content. */
+        Optional<Secret> secret() {
+            return start.result().getStore().list().stream().findFirst();
+        }
+
+        /** Does not wait: a watch that is still starting is stopped when it has started. */
+        void stop() {
+            start.onResult(SharedIndexInformer::close);
+        }
+    }
 
     /** Whether the operator created a Secret. Its passwords and keys must not be used for anything else. */
     public static boolean isMadeByOperator(Secret secret) {
@@ -61,43 +77,61 @@ public final class NamedSecrets implements AutoCloseable {
         return decoded;
     }
 
-    /** The Secrets with these names; empty if one does not exist. Watches for others of this resource are stopped. */
+    /**
+     * The Secrets with these names; empty if one does not exist. Watches for others of this resource are stopped. If a
+     * watch cannot be started, the exception of the client is thrown, and the next call tries again.
+     */
     public Map<String, Optional<Secret>> of(ResourceID user, Set<String> names) {
-        Map<String, Optional<Secret>> found = new HashMap<>();
+        List<Watched> released = List.of();
+        Map<String, Optional<Watched>> needed = new LinkedHashMap<>();
         synchronized (watched) {
             Set<String> before = named.getOrDefault(user, Set.of());
             if (!names.equals(before)) {
-                before.stream().filter(name -> !names.contains(name)).forEach(name -> release(user, name));
+                released = release(
+                        user,
+                        before.stream().filter(name -> !names.contains(name)).toList());
                 named.put(user, Set.copyOf(names));
             }
-            names.forEach(name -> found.put(name, watch(user, name)));
+            names.forEach(name -> needed.put(name, register(user, name)));
         }
+        released.forEach(Watched::stop);
+        Map<String, Optional<Secret>> found = new HashMap<>();
+        needed.forEach((name, w) -> found.put(name, w.flatMap(Watched::secret)));
         return Map.copyOf(found);
     }
 
     /** Stops the watches for a resource. */
     public void forget(ResourceID user) {
+        List<Watched> released;
         synchronized (watched) {
-            Optional.ofNullable(named.remove(user)).orElse(Set.of()).forEach(name -> release(user, name));
+            released = release(user, Optional.ofNullable(named.remove(user)).orElse(Set.of()));
         }
+        released.forEach(Watched::stop);
     }
 
     @Override
     public void close() {
+        List<Watched> all;
         synchronized (watched) {
-            watched.values().forEach(w -> w.informer().close());
+            all = List.copyOf(watched.values());
             watched.clear();
         }
+        all.forEach(Watched::stop);
     }
 
-    private Optional<Secret> watch(ResourceID user, String name) {
+    /** Adds a user to a watch, without starting it. The client does not repeat a failed start, so it is replaced. */
+    private Optional<Watched> register(ResourceID user, String name) {
         if (!NAME.matcher(name).matches()) {
             return Optional.empty(); // There is no such Secret, and the API server refuses to look for it.
         }
         ResourceID key = key(user, name);
-        Watched w = watched.computeIfAbsent(key, k -> new Watched(inform(k), new HashSet<>()));
+        Watched w = watched.get(key);
+        if (w == null || w.start().hasFailed()) {
+            w = new Watched(new SharedRequest<>(() -> inform(key)), w == null ? new HashSet<>() : w.users());
+            watched.put(key, w);
+        }
         w.users().add(user);
-        return w.informer().getStore().list().stream().findFirst();
+        return Optional.of(w);
     }
 
     private SharedIndexInformer<Secret> inform(ResourceID key) {
@@ -131,15 +165,17 @@ public final class NamedSecrets implements AutoCloseable {
         affected.forEach(onChange);
     }
 
-    private void release(ResourceID user, String name) {
-        watched.computeIfPresent(key(user, name), (key, w) -> {
-            w.users().remove(user);
-            if (!w.users().isEmpty()) {
-                return w;
+    /** Removes a user from watches, and returns those that have no user left. */
+    private List<Watched> release(ResourceID user, Collection<String> names) {
+        List<Watched> released = new ArrayList<>();
+        for (String name : names) {
+            ResourceID key = key(user, name);
+            Watched w = watched.get(key);
+            if (w != null && w.users().remove(user) && w.users().isEmpty()) {
+                released.add(watched.remove(key));
             }
-            w.informer().close();
-            return null;
-        });
+        }
+        return released;
     }
 
     private static ResourceID key(ResourceID user, String name) {

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.SharedRequest;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,19 +26,23 @@ final class DrillClusterRight {
         this.client = client;
     }
 
-    private record Answer(boolean given, Instant until) {}
+    private record Answer(SharedRequest<Boolean> given, Instant until) {
+        boolean isValidAt(Instant now) {
+            return now.isBefore(until) && !given.hasFailed();
+        }
+    }
 
     /** False if the drills of a schedule need the permission and the operator does not have it. */
     boolean isSufficient(SnapshotSchedule schedule, Instant now) {
         if (schedule.getSpec().drill() == null || schedule.getSpec().drill().throwAwayCluster() == null) {
             return true;
         }
-        return answers.compute(
-                        schedule.getMetadata().getNamespace(),
-                        (namespace, last) -> last != null && now.isBefore(last.until())
-                                ? last
-                                : new Answer(isGiven(namespace), now.plus(ASK_AGAIN)))
-                .given();
+        Answer answer = answers.compute(
+                schedule.getMetadata().getNamespace(),
+                (namespace, last) -> last != null && last.isValidAt(now)
+                        ? last
+                        : new Answer(new SharedRequest<>(() -> isGiven(namespace)), now.plus(ASK_AGAIN)));
+        return answer.given().result(); // outside of compute, whose lock other namespaces share
     }
 
     private boolean isGiven(String namespace) {
