@@ -20,8 +20,7 @@ final class CrdReference {
         reference.line("<!-- Generated from src/main/java/dev/shardwright/api: do not edit, run make crds. -->");
         reference.line("# Reference");
         reference.line("");
-        reference.line(
-                "On this page you can look up every field of the custom resources. **Bold** fields are required.");
+        reference.line("All fields of the custom resources. **Bold** fields are required.");
         reference.line(
                 "If a resource breaks a rule, `kubectl apply` shows the message of the rule, and nothing is changed.");
         for (JsonNode crd : crds) {

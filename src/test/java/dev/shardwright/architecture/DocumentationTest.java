@@ -15,17 +15,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The structure of the documentation: links, first sentences, and the length of the README. */
+/** The structure of the documentation: links, openings of pages, and the length of the README. */
 class DocumentationTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern HTML_ANCHOR = Pattern.compile("<a id=\"([\\w-]+)\">");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)");
     private static final Pattern PAGE_NAME = Pattern.compile("\\b(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+    private static final Pattern ANNOUNCEMENT = Pattern.compile("(?i)after reading this page|on this page,? you can");
 
     @Test
     void relativeLinksAndAnchorsExist() throws IOException {
         List<String> broken = new ArrayList<>();
-        for (Path page : pages("README.md", "CONTRIBUTING.md", "docs", "samples", "dev", "deploy", "src")) {
+        for (Path page : allPages()) {
             brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
         }
         assertThat(broken).isEmpty();
@@ -50,6 +52,7 @@ class DocumentationTest {
                 # A node's `spec`
                 ## Twice
                 ## Twice
+                <a id="moved"></a>[good](#moved)
                 ```sh
                 # comment
                 ```
@@ -66,14 +69,14 @@ class DocumentationTest {
     }
 
     @Test
-    void eachPageBeginsWithWhatTheReaderWillBeAbleToDo() throws IOException {
-        for (Path page : pages("docs", "samples", "CONTRIBUTING.md", "dev/README.md")) {
-            String first = Files.readAllLines(page).stream()
-                    .filter(line -> !line.isBlank() && !line.startsWith("# ") && !line.startsWith("<!--"))
-                    .findFirst()
-                    .orElse("");
-            assertThat(first).as("%s", page).matches("(After reading this page, you|On this page you can) .+");
+    void noPageAnnouncesWhatTheReaderWillLearn() throws IOException {
+        List<Path> announcing = new ArrayList<>();
+        for (Path page : allPages()) {
+            if (ANNOUNCEMENT.matcher(Files.readString(page)).find()) {
+                announcing.add(page);
+            }
         }
+        assertThat(announcing).as("pages that should begin with their subject").isEmpty();
     }
 
     private static List<String> brokenLinks(Path page) throws IOException {
@@ -94,7 +97,7 @@ class DocumentationTest {
 
     /** As on GitHub: lower case, without punctuation, and with a number if the heading is repeated. */
     private static Set<String> anchors(Path page) throws IOException {
-        Set<String> anchors = new HashSet<>();
+        Set<String> anchors = new HashSet<>(matches(HTML_ANCHOR, withoutCodeBlocks(page)));
         for (String heading : matches(HEADING, withoutCodeBlocks(page))) {
             String name =
                     heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
@@ -115,8 +118,8 @@ class DocumentationTest {
         return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    private static List<Path> pages(String... roots) throws IOException {
-        return files(roots).stream()
+    private static List<Path> allPages() throws IOException {
+        return files("README.md", "CONTRIBUTING.md", "SECURITY.md", "docs", "samples", "dev", "deploy", "src").stream()
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();
     }
