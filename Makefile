@@ -77,6 +77,10 @@ jar: ## Builds the operator as one jar
 	@dev/require-jdk
 	@dev/details "building $(JAR)" dev/maven -Dmaven.test.skip=true package
 
+.PHONY: plugin
+plugin: ## Builds the kubectl plugin into target/plugin, without Java
+	@deploy/plugin/build
+
 .PHONY: image
 image: jar ## Builds the operator's image without Docker, into the cache
 	@dev/images/build operator $(JAR) $(IMAGE)

@@ -2,6 +2,7 @@ package dev.shardwright.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.apiserver.BuiltPlugin;
 import dev.shardwright.apiserver.PluginReport;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -25,9 +26,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(SharedCluster.LOCK)
 @DisplayName("O3 kubectl plugin")
 class O03KubectlPluginTest {
-    private static final Path PLUGIN =
-            Path.of("deploy", "plugin", "kubectl-shardwright").toAbsolutePath();
-
     @TempDir
     private Path folder;
 
@@ -79,7 +77,7 @@ class O03KubectlPluginTest {
     private Process start(Cluster cluster, String... arguments) throws IOException {
         List<String> command = Stream.concat(
                         Stream.of(
-                                PLUGIN.toString(),
+                                BuiltPlugin.program().toString(),
                                 "--namespace=" + cluster.namespace().name()),
                         Stream.of(arguments))
                 .toList();

@@ -3,6 +3,7 @@ package dev.shardwright.e2e;
 import static dev.shardwright.e2e.Changes.A_FEW_NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.apiserver.BuiltPlugin;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -42,7 +43,7 @@ class ReplaceVolumeTest {
             String claim = "data-" + node;
 
             Console.print(Command.run(
-                    "deploy/plugin/kubectl-shardwright",
+                    BuiltPlugin.program().toString(),
                     "--namespace=" + cluster.namespace().name(),
                     "replace-volume",
                     cluster.name(),

@@ -75,7 +75,7 @@ final class CrdFiles {
                 Path.of("deploy/crds/%s.yaml".formatted(crd.at("/metadata/name").asText())), HEADER + yaml(crd)));
         files.put(Path.of("docs/reference.md"), CrdReference.of(crds.toArray(JsonNode[]::new)));
         files.put(ReasonTables.PAGE, ReasonTables.page());
-        files.put(PluginScript.PATH, PluginScript.text());
+        files.put(PluginAdvice.FILE, PluginAdvice.table());
         files.put(
                 ArgoCdConfig.FILE,
                 ArgoCdConfig.yaml(crds.stream()

@@ -2,14 +2,17 @@ package dev.shardwright.api;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The advice of {@code kubectl shardwright why}, by condition and reason. It is a table in the plugin script. */
+/** The advice of {@code kubectl shardwright why}, by condition and reason. The build puts it into the plugin. */
 final class PluginAdvice {
+    static final Path FILE = Path.of("deploy/plugin/advice.txt");
+
     private static final Pattern LINK = Pattern.compile("\\[([^]]*)]\\(([^)]*)\\)");
 
     private PluginAdvice() {}

@@ -208,7 +208,7 @@ public final class ApiServer {
         command.addAll(List.of(arguments));
         ProcessBuilder process = new ProcessBuilder(command).directory(folder.toFile());
         Map<String, String> environment = process.environment();
-        Path plugin = Path.of("deploy", "plugin").toAbsolutePath();
+        Path plugin = BuiltPlugin.program().getParent();
         environment.put("PATH", folder + ":" + plugin + ":" + binaries + ":" + environment.get("PATH"));
         environment.put("KUBECONFIG", kubeconfig.toString());
         environment.put("TMPDIR", folder.toString());

@@ -3,6 +3,8 @@ package dev.shardwright.apiserver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.kibana.Kibana;
@@ -21,6 +23,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -328,7 +331,7 @@ class KubectlPluginTest {
                   clusterRef: {name: es}
                   config:
                     xpack.encryptedSavedObjects: {encryptionKey: hidden-8, keyRotation: {decryptionOnlyKeys: [hidden-9]}}
-                    xpack.actions.preconfigured: {mail: {name: kept-name, secrets: {user: hidden-10}}}
+                    xpack.actions.preconfigured: {mail: {name: hidden-17, secrets: {user: hidden-10}}}
                 ---
                 apiVersion: v1
                 kind: Secret
@@ -364,17 +367,131 @@ class KubectlPluginTest {
         Map<String, String> files = PluginReport.in(folder);
         String all = String.join("\n", files.values());
         assertThat(all).doesNotContain("hidden-");
-        for (int i = 1; i <= 16; i++) {
+        for (int i = 1; i <= 17; i++) {
             assertThat(all).doesNotContain(Base64.getEncoder().encodeToString(("hidden-" + i).getBytes(UTF_8)));
         }
         assertThat(files.get("resources.yaml"))
-                .contains("http.max_content_length: 200mb", "name: LOGIN", "name: AFTER", "name: kept-name")
+                .contains("http.max_content_length: 200mb", "name: LOGIN", "name: AFTER")
                 .contains("terminationGracePeriodSeconds: 77");
-        assertThat(files.get("objects.yaml")).contains("name: es-node-0", "image: example.org/es", "last: line");
+        assertThat(files.get("objects.yaml"))
+                .contains("name: es-node-0", "image: example.org/es", "example.org/file: (removed)");
         assertThat(files.get("secrets.txt")).isEqualTo("login (Opaque): password\n");
         assertThat(files.get("events.txt")).contains("an event");
         assertThat(files.get("logs/es-node-0.log")).contains("lost-host");
         assertThat(files.get("errors.txt")).isEqualTo("kubectl get nodes -o wide: not allowed\n");
+        assertThat(leftovers()).isEmpty();
+    }
+
+    @Test
+    void aReportShowsOnlyKnownFields() throws Exception {
+        Path manifest = Files.writeString(folder.resolve("manifest.yaml"), """
+                apiVersion: shardwright.dev/v1alpha1
+                kind: ElasticCluster
+                metadata:
+                  name: es
+                  annotations: {note: hidden-1, shardwright.dev/note: hidden-2, shardwright.dev/adopt-orphans: "true"}
+                spec:
+                  version: 9.5.3
+                  config:
+                    my.plugin.login: hidden-3
+                    my.plugin.pin: 918273645
+                    my.plugin.enabled: true
+                    thread_pool: {write: {queue_size: 500}}
+                    other: {name: hidden-4, list: [hidden-5, {image: hidden-6}]}
+                  nodePools:
+                  - name: node
+                    replicas: 3
+                    roles: [master, data]
+                    storage: {size: 1Gi}
+                    podTemplate:
+                      spec:
+                        unknown: {name: hidden-7, status: {message: hidden-8}}
+                        "odd \\": {": ["}", hidden-9, "]"]
+                        containers:
+                        - {name: exporter, image: example.org/exporter, env: [A=hidden-10], login: hidden-11}
+                ---
+                apiVersion: shardwright.dev/v1alpha1
+                kind: SnapshotRepository
+                metadata: {name: backups}
+                spec:
+                  clusterRef: {name: es}
+                  s3: {bucket: kept-bucket, endpoint: "https://s3.example.org"}
+                  settings: {signature: hidden-12, compress: "true", chunk_size: 1gb}
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: es-node-0
+                  labels: {app.kubernetes.io/managed-by: shardwright, shardwright.dev/cluster: es}
+                  annotations: {example.org/file: "login: hidden-13\\n"}
+                spec:
+                  containers:
+                  - name: elasticsearch
+                    image: example.org/es
+                    command: [sh, -c, "curl -u me:hidden-14 localhost"]
+                    args: [--login, hidden-15]
+                    env: [{name: FROM, valueFrom: {secretKeyRef: {name: login, key: password}}}]
+                    resources: {limits: {memory: 2Gi}}
+                    livenessProbe: {exec: {command: [check, hidden-16]}, periodSeconds: 7}
+                    readinessProbe: {httpGet: {port: 80, path: /hidden-17, httpHeaders: [{name: A, value: hidden-18}]}}
+                  volumes: [{name: share, csi: {driver: example.org, volumeAttributes: {name: hidden-19}}}]
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: operator, labels: {app.kubernetes.io/name: shardwright-operator}}
+                spec:
+                  containers: [{name: operator, image: example.org/operator, args: [-Dlogin=hidden-20]}]
+                """);
+        Kubectl apply = server.kubectl("apply", "-n", namespace, "-f", manifest.toString());
+        assertThat(apply.exitCode()).as(apply.output()).isZero();
+
+        assertThat(plugin("report", "es").exitCode()).isZero();
+
+        Map<String, String> files = PluginReport.in(folder);
+        assertThat(String.join("\n", files.values())).doesNotContain("hidden-", "918273645");
+        JsonNode resources = new YAMLMapper().readTree(files.get("resources.yaml"));
+        assertThat(resources.at("/items/0/metadata/annotations")).isEqualTo(new YAMLMapper().readTree("""
+                kubectl.kubernetes.io/last-applied-configuration: (removed)
+                note: (removed)
+                shardwright.dev/adopt-orphans: "true"
+                shardwright.dev/note: (removed)
+                """));
+        assertThat(resources.at("/items/0/spec/config")).isEqualTo(new YAMLMapper().readTree("""
+                my.plugin.login: (removed)
+                my.plugin.pin: (removed)
+                my.plugin.enabled: true
+                thread_pool: {write: {queue_size: 500}}
+                other: {name: (removed), list: [(removed), {image: (removed)}]}
+                """));
+        assertThat(resources.at("/items/0/spec/nodePools/0/roles")).hasToString("[\"master\",\"data\"]");
+        assertThat(resources.at("/items/0/status/observedGeneration").asInt()).isEqualTo(-1);
+        assertThat(files.get("resources.yaml")).contains("bucket: kept-bucket", "s3.example.org", "chunk_size: 1gb");
+        assertThat(files.get("objects.yaml"))
+                .contains("key: password", "memory: 2Gi", "periodSeconds: 7", "args: (removed)", "phase: Pending");
+        assertThat(files.get("operator/" + namespace + "/pods.yaml")).contains("image: example.org/operator");
+    }
+
+    @Test
+    void theSourceWorksInACheckoutAndSaysWhatItLacksElsewhere() throws IOException {
+        cluster("es", """
+                conditions:
+                - {type: Ready, status: "False", reason: Overloaded, message: too much, lastTransitionTime: "2026-01-01T00:00:00Z"}
+                """);
+        Path source = Path.of("deploy/plugin/kubectl-shardwright").toAbsolutePath();
+        Path installed = Files.createSymbolicLink(folder.resolve("kubectl-shardwright"), source);
+        assertThat(plugin("why", "es").output())
+                .contains("What to do: reduce the load")
+                .doesNotContain("make plugin");
+
+        Files.delete(installed);
+        Files.copy(source, installed, StandardCopyOption.COPY_ATTRIBUTES);
+
+        Kubectl why = plugin("why", "es");
+        assertThat(why.output()).contains("too much", "make plugin");
+        assertThat(why.exitCode()).isZero();
+        Kubectl console = plugin("console");
+        assertThat(console.output()).contains("make plugin");
+        assertThat(console.exitCode()).isOne();
         assertThat(leftovers()).isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.shardwright.apiserver.BuiltPlugin;
 import dev.shardwright.command.PlanCommand;
 import dev.shardwright.operator.Main;
 import dev.shardwright.scripts.ScriptRunner;
@@ -16,7 +17,6 @@ import java.util.regex.Pattern;
 
 /** The commands and flags of the jar and of the kubectl plugin. A flag counts if the help names it and the program accepts it. */
 final class Commands {
-    private static final String PLUGIN = "deploy/plugin/kubectl-shardwright";
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][a-z-]*)";
 
     private final ScriptRunner runner;
@@ -38,16 +38,17 @@ final class Commands {
             }
         }
 
-        String script = Files.readString(Path.of(PLUGIN));
+        String plugin = BuiltPlugin.program().toString();
+        String script = Files.readString(Path.of(plugin));
         for (String line : find("(?m)^([a-z |-]+)\\) \"\\$\\{words\\[@]}\"", script)) {
             find("([a-z-]+)", line).stream()
                     .filter(command -> script.contains("\n" + command + "() {"))
                     .forEach(command -> names.add("commands of the plugin", command));
         }
         names.add("kinds of the plugin", find("(?m)^ +(\\w+)/\\* \\| ", script));
-        for (String flag : find(FLAG, runner.run(PLUGIN, "help").output() + " -h --help")) {
+        for (String flag : find(FLAG, runner.run(plugin, "help").output() + " -h --help")) {
             // The first "help" is the value of a flag that needs one.
-            if (runner.run(PLUGIN, flag, "help", "help").code() == 0) {
+            if (runner.run(plugin, flag, "help", "help").code() == 0) {
                 names.add("flags of the plugin", flag);
             }
         }

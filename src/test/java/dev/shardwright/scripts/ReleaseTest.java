@@ -32,7 +32,11 @@ class ReleaseTest {
                 "dev/release",
                 "dev/require-linux",
                 "dev/versions",
+                "deploy/plugin/build",
+                "deploy/plugin/advice.txt",
                 "deploy/plugin/kubectl-shardwright",
+                "deploy/plugin/kubectl_complete-shardwright",
+                "deploy/console/index.html",
                 POM,
                 BASE,
                 CHART,
@@ -62,6 +66,19 @@ class ReleaseTest {
                 .map(line -> line.replaceFirst("^[0-9a-f]{64}  ", ""))
                 .containsExactlyInAnyOrder(
                         "install.yaml", "kubectl-shardwright.tar.gz", "shardwright-7.8.9.tgz", "shardwright.cdx.json");
+    }
+
+    @Test
+    void shipsTheBuiltPlugin() throws IOException, InterruptedException {
+        assertThat(release("v7.8.9").code()).isZero();
+        String archive =
+                work.resolve("target/release/kubectl-shardwright.tar.gz").toString();
+
+        assertThat(runner.run("tar", "-tzf", archive).output().lines())
+                .containsExactly("./kubectl-shardwright", "./kubectl_complete-shardwright");
+        assertThat(runner.run("tar", "-xzOf", archive, "./kubectl-shardwright").output())
+                .contains(Files.readString(Path.of("deploy/plugin/advice.txt")))
+                .contains(Files.readString(Path.of("deploy/console/index.html")));
     }
 
     @ParameterizedTest
