@@ -65,7 +65,7 @@ e2e: jar ## Runs the most important end-to-end tests on real pods
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full
 
 .PHONY: e2e-full
-e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='C0*Test'
+e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
 
 .PHONY: bench

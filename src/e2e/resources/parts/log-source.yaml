@@ -13,7 +13,6 @@ spec:
     env:
     - {name: SOURCE, value: ${NAME}}
     - {name: FILLER, value: "${FILLER}"}
-    - {name: PAUSE, value: "${PAUSE}"}
     - {name: URL, value: "${URL}"}
     - {name: LINES_PER_SECOND, value: "${LINES_PER_SECOND}"}
     resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 128Mi}}

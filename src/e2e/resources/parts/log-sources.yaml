@@ -13,7 +13,7 @@ data:
       if [ -e /tmp/burst ]; then amount=$(cat /tmp/burst); rm /tmp/burst; fi
       seq -f "$SOURCE line %.0f $filler" $((last + 1)) $((last += amount))
       echo $last >/tmp/accepted
-      sleep $PAUSE
+      sleep 1
     done
     touch /tmp/done
     exec sleep infinity
@@ -29,7 +29,7 @@ data:
       until curl -sS --fail --max-time 40 -H 'Content-Type: application/json' --data-binary @/tmp/batch -o /dev/null "$URL"; do sleep 1; done
       echo $last >/tmp/accepted
       first=$((last + 1))
-      sleep $PAUSE
+      sleep 1
     done
     touch /tmp/done
     exec sleep infinity

@@ -9,9 +9,9 @@ public final class Console {
 
     private Console() {}
 
-    /** Prefixes the output of this thread, and of threads that it starts, with the id of the test. */
-    static void begin(String name) {
-        CASE.set("%-4s".formatted(name.replaceFirst(" .*", "")));
+    /** Prefixes the output of this thread, and of threads that it starts, with the name of the test class. */
+    static void begin(Class<?> test) {
+        CASE.set("[%s] ".formatted(test.getSimpleName().replaceFirst("Test$", "")));
     }
 
     public static void print(String line) {

@@ -15,10 +15,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Harness.class)
 public @interface EndToEnd {
-    /** For {@code @Order}: slow classes start first, so that the others run in parallel with them. */
-    int LONGEST = 1;
+    /**
+     * For {@code @Order}: slow classes start first, so that the others run in parallel with them. Each class without the
+     * tag {@code full} adds its place in the group, so that its name does not decide which classes share the processors.
+     */
+    int LONGEST = 100;
 
-    int LONG = 2;
+    int LONG = 200;
+
+    int SHORT = 300;
 
     /** For {@code @Tag}: the test counts requests or compares times, so namespaces of earlier tests must be gone. */
     String MEASURES = "measures";

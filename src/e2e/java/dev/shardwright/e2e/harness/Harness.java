@@ -30,12 +30,12 @@ final class Harness
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Console.begin(context.getDisplayName());
+        Console.begin(context.getRequiredTestClass());
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        Console.begin(context.getDisplayName());
+        Console.begin(context.getRequiredTestClass());
         if (context.getTags().contains(EndToEnd.MEASURES)) {
             TestNamespace.awaitDeleted();
         }

@@ -25,8 +25,6 @@ public final class LogSource {
         SHORT_CONSOLE("console.sh", ""),
         /** Sent until the receiver confirms it. */
         HTTP("http.sh", "http://receiver:8080/?wait_for_completion_timeout=30s"),
-        /** Like HTTP, but without the one-second pause after each batch. */
-        HTTP_WITHOUT_PAUSE("http.sh", HTTP.url),
         /** Sent once: syslog has no confirmation. */
         SYSLOG("syslog.sh", "receiver:5514");
 
@@ -63,8 +61,6 @@ public final class LogSource {
                         transport.script,
                         "FILLER",
                         transport == Transport.CONSOLE ? "900" : "0",
-                        "PAUSE",
-                        transport == Transport.HTTP_WITHOUT_PAUSE ? "0" : "1",
                         "URL",
                         transport.url,
                         "LINES_PER_SECOND",
@@ -104,14 +100,6 @@ public final class LogSource {
         return line.find() ? Integer.parseInt(line.group(2)) : 0;
     }
 
-    /** Sends one event, which a shell script prints, from this pod. Returns whether the receiver has confirmed it. */
-    public boolean send(String script) {
-        String code = shell("{ " + script + "; } >/tmp/event; curl -sS --max-time 25 -o /dev/null -w '%{http_code}'"
-                + " --data-binary @/tmp/event 'http://receiver:8080/?wait_for_completion_timeout=20s' || true");
-        Console.print("  " + name + ": " + code);
-        return code.startsWith("2");
-    }
-
     /** How many lines were accepted so far: the numbers from 1 to this one. */
     public int accepted() {
         String number = shell("cat /tmp/accepted 2>/dev/null || true").strip();
@@ -124,11 +112,6 @@ public final class LogSource {
         Waiting.until(name + " stopped", LAST_BATCH, () -> accepted() + " lines accepted", () -> shell("ls /tmp")
                 .contains("done"));
         return accepted();
-    }
-
-    /** Deletes the pod, and with it the log files. */
-    public void delete() {
-        namespace.client().pods().inNamespace(namespace.name()).withName(name).delete();
     }
 
     private String shell(String script) {

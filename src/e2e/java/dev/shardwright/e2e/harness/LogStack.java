@@ -40,12 +40,11 @@ public final class LogStack {
         String existing = System.getProperty("e2e.logStack");
         LogStack stack =
                 new LogStack(existing == null ? namespaces.open("logs") : namespaces.existing(existing), hosts);
-        stack.restore();
+        stack.copySample();
         return stack;
     }
 
-    /** Reverts all changes to the files. */
-    public void restore() {
+    private void copySample() {
         boolean oneHost = LocalKubernetes.isOneHost();
         Samples.copy("log-stack", folder.resolve("sample"));
         try {
@@ -144,16 +143,11 @@ public final class LogStack {
         return pods.stream().filter(Readiness::isPodReady).distinct().toList();
     }
 
-    /** Sends a signal to all processes of the pod's first container. */
-    public void signal(Pod pod, String signal) {
-        Console.print("  SIG%s to %s".formatted(signal, Pods.name(pod)));
-        hosts.signal(pod, pod.getSpec().getContainers().getFirst().getName(), signal);
-    }
-
     /** Kills the processes of the pod's first container, if they still run. */
     public void kill(Pod pod) {
+        Console.print("  SIGKILL to " + Pods.name(pod));
         try {
-            signal(pod, "KILL");
+            hosts.signal(pod, pod.getSpec().getContainers().getFirst().getName(), "KILL");
         } catch (IllegalStateException gone) {
             Console.print("  " + gone.getMessage());
         }

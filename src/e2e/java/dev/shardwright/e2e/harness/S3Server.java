@@ -143,15 +143,6 @@ public final class S3Server {
         return objects;
     }
 
-    /** The S3 error code for a request that lists the bucket with these keys. Fails if the request succeeds. */
-    public String refusal(S3Keys others, String bucket) {
-        HttpResponse<String> answer = requests.send(others, "GET", "/" + bucket, Map.of());
-        if (answer.statusCode() < 300) {
-            throw new AssertionError("not refused: " + answer.body());
-        }
-        return texts(parse(answer.body()), "Code").getFirst();
-    }
-
     private String send(S3Keys credentials, String method, String path, Map<String, String> query) {
         HttpResponse<String> answer = requests.send(credentials, method, path, query);
         if (answer.statusCode() >= 300) {

@@ -54,7 +54,7 @@ public final class StoredLines {
     }
 
     /** How many documents have lines of these sources. */
-    public static long count(Elastic elastic, Set<String> sources) {
+    private static long count(Elastic elastic, Set<String> sources) {
         return elastic.send("POST", "/" + LogStack.INDICES + "/_count", "{\"query\": " + query(sources) + "}")
                 .path("count")
                 .asLong(-1);

@@ -1,0 +1,204 @@
+package dev.shardwright.e2e.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.e2e.harness.AuditLog;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Pods;
+import dev.shardwright.e2e.harness.Repeatedly;
+import dev.shardwright.e2e.harness.Requests;
+import dev.shardwright.e2e.harness.Requests.Request;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Two operator replicas while specs change continuously. Only one of them works at a time. */
+@EndToEnd
+@Tag(EndToEnd.MEASURES)
+@Isolated("kills the operator")
+@DisplayName("Leader change")
+@Tag("full")
+class LeaderChangeTest {
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single")
+            .putInPool("node", "podTemplate", "{spec: {nodeSelector: {kubernetes.io/hostname: nowhere}}}");
+    private static final String ROUND = "e2e.shardwright.dev/round";
+    private static final int CLUSTERS = 6;
+    private static final int CHANGES = 5;
+    private static final Duration BETWEEN_EDITS = Duration.ofMillis(200);
+    private static final Duration SOON = Duration.ofMinutes(2);
+
+    /** Measured from the release of the lease. */
+    private static final Duration AFTER_A_CLEAN_STOP = Duration.ofSeconds(3);
+
+    /** Measured from the last renewal. The lease lasts 15 seconds, and the other replica checks it every 3 seconds. */
+    private static final Duration AFTER_A_KILL = Duration.ofSeconds(18);
+
+    @Test
+    @DisplayName("leader stopped five times during edits: the other replica takes over within 3 s, and they never"
+            + " write at the same time")
+    void cleanStop(
+            KubernetesClient client, TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
+        change(namespaces, operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
+                .resource(leader)
+                .delete());
+    }
+
+    @Test
+    @DisplayName("leader killed five times during edits: the other replica takes over when the lease expires, and"
+            + " they never write at the same time")
+    void kill(TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
+        change(namespaces, operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
+    }
+
+    /** The lease still names the pod as its holder when the container restarts. */
+    @Test
+    @DisplayName("leader's container killed during edits: the next leader acquires the lease before it writes, also"
+            + " in the same pod")
+    void crash(TestNamespaces namespaces, Operator operator, AuditLog audit) {
+        audit.require();
+        duringEdits(namespaces, operator, () -> {
+            String old = Pods.name(awaitActiveLeader(operator, audit, Instant.now()));
+            operator.crash();
+            Instant dead = Instant.now();
+            Waiting.until(
+                    "a write of the next leader",
+                    SOON,
+                    () -> "",
+                    () -> writesSince(audit, dead).size() > 0);
+            Request first = writesSince(audit, dead).all().stream()
+                    .min(Comparator.comparing(Request::at))
+                    .orElseThrow();
+            Requests elections =
+                    audit.of(Operator.USER, dead, first.at()).by(first.pod()).elections();
+            Console.print("  %s crashed; first write by %s after %s".formatted(old, first.pod(), elections));
+            assertThat(elections.size())
+                    .as("lease writes: one to acquire it, and one to release it first if the pod is the same")
+                    .isGreaterThanOrEqualTo(first.pod().equals(old) ? 2 : 1);
+        });
+    }
+
+    private static Requests writesSince(AuditLog audit, Instant from) {
+        return audit.of(Operator.USER, from, Instant.now()).writes().where(r -> !r.resource()
+                .equals("selfsubjectrulesreviews"));
+    }
+
+    private static void change(
+            TestNamespaces namespaces,
+            Operator operator,
+            AuditLog audit,
+            Figures figures,
+            String how,
+            Duration atMost,
+            Consumer<Pod> end) {
+        audit.require();
+        List<Double> seconds = new ArrayList<>();
+        duringEdits(namespaces, operator, () -> {
+            for (int i = 0; i < CHANGES; i++) {
+                seconds.add(changeLeaderOnce(operator, audit, end));
+            }
+        });
+        figures.record("leader-change-seconds-" + how, seconds);
+        assertThat(seconds).as("seconds until the next leader has the lease").allSatisfy(s -> assertThat(s)
+                .isLessThanOrEqualTo(atMost.toMillis() / 1000.0));
+    }
+
+    private static void duringEdits(TestNamespaces namespaces, Operator operator, Runnable changes) {
+        operator.scale(2);
+        TestNamespace namespace = namespaces.open("leader");
+        IntStream.range(0, CLUSTERS).forEach(i -> namespace.apply(SINGLE.named("es-" + i)));
+        AtomicInteger round = new AtomicInteger();
+        Runnable edit = () -> {
+            int i = round.incrementAndGet();
+            namespace.apply(SINGLE.named("es-" + i % CLUSTERS)
+                    .put("/http", "{service: {annotations: {%s: \"%d\"}}}".formatted(ROUND, i)));
+        };
+        try (Repeatedly edits = Repeatedly.every("edits", BETWEEN_EDITS, edit)) {
+            changes.run();
+            assertThat(edits.times()).as("edits").isPositive();
+        } finally {
+            operator.scale(1);
+        }
+    }
+
+    private static Pod awaitActiveLeader(Operator operator, AuditLog audit, Instant from) {
+        Waiting.until("a leader", SOON, () -> "", () -> operator.leader().isPresent());
+        Pod leader = operator.leader().orElseThrow();
+        Waiting.until(
+                "a write of the leader",
+                SOON,
+                () -> "",
+                () -> audit.of(Operator.USER, from, Instant.now())
+                                .by(Pods.name(leader))
+                                .writes()
+                                .size()
+                        > 0);
+        return leader;
+    }
+
+    /**
+     * Changes the leader once. Returns the seconds between the old leader's last lease write and the new one's first.
+     */
+    private static double changeLeaderOnce(Operator operator, AuditLog audit, Consumer<Pod> end) {
+        operator.awaitReady();
+        Instant from = Instant.now();
+        Pod old = awaitActiveLeader(operator, audit, from);
+        String oldName = Pods.name(old);
+        end.accept(old);
+        Waiting.until(
+                "a write of another leader",
+                SOON,
+                () -> "",
+                () -> audit.of(Operator.USER, from, Instant.now())
+                                .where(r -> !r.pod().equals(oldName))
+                                .writes()
+                                .where(r -> r.resource().equals("services"))
+                                .size()
+                        > 0);
+
+        Requests all = audit.of(Operator.USER, from, Instant.now());
+        Instant lastOld = last(all.by(oldName).writes());
+        Requests others = all.where(r -> !r.pod().equals(oldName));
+        Instant firstNew = first(others.writes().where(r -> !r.resource().equals("selfsubjectrulesreviews")));
+        assertThat(firstNew).as("first write of the new leader").isAfter(lastOld);
+        // The last renewal may be earlier than the start of this method.
+        Instant given = last(audit.of(Operator.USER, from.minus(SOON), Instant.now())
+                .by(oldName)
+                .elections());
+        Instant taken = first(others.elections());
+        Console.print("  %s: last write %s, lease %s; the next: lease %s, first write %s"
+                .formatted(oldName, lastOld, given, taken, firstNew));
+        return Duration.between(given, taken).toMillis() / 1000.0;
+    }
+
+    private static Instant first(Requests requests) {
+        return requests.all().stream()
+                .map(Request::at)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private static Instant last(Requests requests) {
+        return requests.all().stream()
+                .map(Request::at)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.shardwright.e2e.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Command;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** An operator that watches only its own namespace. */
+@EndToEnd
+@Isolated("stops the operator")
+@DisplayName("Permissions")
+@Tag("full")
+class NamespacedOperatorTest {
+    @Test
+    @DisplayName("permissions: an operator for one namespace, without any ClusterRole, runs a green cluster")
+    void oneNamespace(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        String manifests = Command.run("kubectl", "kustomize", "deploy/namespaced")
+                .replaceAll("image: ghcr.io/shardwright/.*", "image: " + operator.image());
+        assertThat(manifests).doesNotContain("ClusterRole");
+        TestNamespace namespace = namespaces.open("namespaced");
+        operator.scale(0); // it watches all namespaces, and a cluster must not have two operators
+        try {
+            namespace.apply(manifests);
+            Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();
+            assertThat(cluster.elastic().nodes()).hasSize(1);
+        } finally {
+            namespace
+                    .client()
+                    .apps()
+                    .deployments()
+                    .inNamespace(namespace.name())
+                    .delete();
+            operator.scale(1);
+        }
+        namespace.close();
+    }
+}

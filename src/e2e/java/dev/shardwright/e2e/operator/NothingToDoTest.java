@@ -1,0 +1,95 @@
+package dev.shardwright.e2e.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.e2e.harness.AuditLog;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.HttpTrace;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Requests;
+import dev.shardwright.e2e.harness.SharedCluster;
+import dev.shardwright.e2e.harness.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** For a cluster that matches its spec, the operator writes nothing and sends few requests. */
+@EndToEnd
+@Tag("full")
+@Tag(EndToEnd.MEASURES)
+@Isolated("counts what the operator does when nothing happens")
+@DisplayName("Nothing to do")
+class NothingToDoTest {
+    private static final int MAX_REQUESTS_PER_MINUTE = 6;
+
+    /**
+     * The API server sends no bookmarks for events. When it ends their watch, the client may have to list them again.
+     */
+    private static final Duration SHORTEST_WATCH = Duration.ofMinutes(5);
+
+    /** For the events of StatefulSets, pods and volume claims. */
+    private static final int EVENT_WATCHES = 3;
+
+    @Test
+    @DisplayName("no-op, 2 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
+    void twoMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
+        assertIdle(shared, audit, operator, figures, Duration.ofMinutes(2));
+    }
+
+    @Test
+    @DisplayName("no-op, 10 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
+    void tenMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
+        assertIdle(shared, audit, operator, figures, Duration.ofMinutes(10));
+    }
+
+    private static void assertIdle(
+            SharedCluster shared, AuditLog audit, Operator operator, Figures figures, Duration time) {
+        audit.require();
+        operator.awaitReady();
+        Cluster cluster = shared.green();
+        HttpTrace trace = HttpTrace.start(cluster);
+        awaitNoWrites(cluster, audit);
+
+        Instant from = Instant.now();
+        Waiting.during("green and nothing to do", time, cluster::progress, cluster::isGreen);
+        Instant to = Instant.now();
+
+        // In whole minutes: the wait ends up to two seconds later, and one more poll can be in that time.
+        long toElasticsearch = trace.requests(from, from.plus(time));
+        trace.stop();
+        Requests made = audit.of(Operator.USER, from, to);
+        double perMinute = (double) toElasticsearch / time.toMinutes();
+        Console.print("  the operator: " + made + "; to Elasticsearch " + perMinute + " a minute");
+        figures.record("no-op-writes", made.writes().size());
+        figures.record("no-op-reads", made.reads().size());
+        figures.record("no-op-elasticsearch-requests-a-minute", perMinute);
+        assertThat(made.writes().all()).as("writes").isEmpty();
+        Requests eventLists = made.reads().where(r -> r.verb().equals("list")).events();
+        assertThat(eventLists.size())
+                .as("lists of events after the end of a watch")
+                .isLessThanOrEqualTo(EVENT_WATCHES * (1 + (int) time.dividedBy(SHORTEST_WATCH)));
+        assertThat(made.reads().where(r -> !eventLists.all().contains(r)).all())
+                .as("uncached reads")
+                .isEmpty();
+        assertThat(perMinute).as("requests to Elasticsearch a minute").isLessThanOrEqualTo(MAX_REQUESTS_PER_MINUTE);
+        assertThat(toElasticsearch).as("the operator polls Elasticsearch").isPositive();
+    }
+
+    /** Waits until earlier work, such as a formation or a restart, has ended: 20 seconds without a write. */
+    private static void awaitNoWrites(Cluster cluster, AuditLog audit) {
+        Waiting.until(
+                "20 s without a write",
+                Duration.ofMinutes(3),
+                cluster::progress,
+                () -> audit.of(Operator.USER, Instant.now().minusSeconds(20), Instant.now())
+                                .writes()
+                                .size()
+                        == 0);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.shardwright.e2e.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterInUse;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.SharedFolder;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** A deleted or partial restore leaves no index in an intermediate state. */
+@EndToEnd
+@Order(EndToEnd.SHORT + 11)
+@DisplayName("Restores")
+class DeletedAndPartialRestoreTest {
+    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
+    private static final String RENAMED = "rename: {pattern: (.+), replacement: %s-$1}\n";
+
+    @Test
+    @DisplayName("restores: a Restore that is deleted in the foreground resets the index settings; partial"
+            + " snapshots are restored")
+    void nothingIsLeftHalfDone(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("restores");
+        ClusterManifest manifest = SharedFolder.in(namespace)
+                .mountedBy(ClusterManifest.load("single").named("es"));
+        Resources resources = new Resources(namespace);
+        resources.apply("SnapshotRepository", "backups", """
+                clusterRef: {name: es}
+                fs: {location: %s/restores}
+                settings: {max_restore_bytes_per_sec: 20kb}
+                """.formatted(SharedFolder.PATH));
+        Cluster cluster = namespace.apply(manifest).awaitGreen();
+        ClusterInUse.fill(cluster);
+        Elastic api = cluster.elastic();
+        api.index("logs", 20_000);
+        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
+
+        deletedInTheForeground(namespace, resources, api);
+        partial(resources, api);
+    }
+
+    /** Uses foreground deletion, as Argo CD does: owned objects are deleted before their owner. */
+    private static void deletedInTheForeground(TestNamespace namespace, Resources resources, Elastic api) {
+        resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\n");
+        resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
+        resources.apply("Restore", "pruned", "snapshotRef: {name: good}\n" + RENAMED.formatted("copy"));
+        assertThat(resources
+                        .await(Restore.class, "pruned", "Succeeded", "Unknown", "Refused", SOON)
+                        .getMessage())
+                .contains("copy-" + ClusterInUse.LOCKED, "index.blocks.metadata");
+        api.send("PUT", "/copy-" + ClusterInUse.LOCKED + "/_settings", "{\"index.blocks.metadata\": null}");
+        resources.await(Restore.class, "pruned", "Succeeded", "Unknown", "Restoring", SOON);
+        Waiting.until("settings changed", SOON, () -> settings(api, "copy-logs"), () -> settings(api, "copy-logs")
+                .equals("0 -1"));
+        namespace
+                .client()
+                .resources(Restore.class)
+                .inNamespace(namespace.name())
+                .withName("pruned")
+                .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                .delete();
+        Waiting.until(
+                "Restore gone", DELETION_TIMEOUT, () -> resources.state(Restore.class, "pruned", ""), () -> resources
+                        .find(Restore.class, "pruned")
+                        .isEmpty());
+        assertThat(settings(api, "copy-logs")).isEqualTo("1 null");
+    }
+
+    /** One of two shards is unassigned, so the snapshot does not contain it. */
+    private static void partial(Resources resources, Elastic api) {
+        api.index("whole", 100);
+        api.send("PUT", "/half?wait_for_active_shards=0", """
+                {"settings": {"number_of_shards": 2, "number_of_replicas": 0,
+                  "routing.allocation.total_shards_per_node": 1}}""");
+        String documents = IntStream.range(0, 20)
+                .mapToObj(i -> "{\"index\":{\"_id\":\"" + i + "\"}}\n{\"n\":" + i + "}\n")
+                .collect(Collectors.joining());
+        api.send("POST", "/half/_bulk?timeout=1s&refresh=true", documents); // the documents for one shard fail
+        resources.apply("Snapshot", "partial", """
+                repositoryRef: {name: backups}
+                indices: [half, whole]
+                partial: true
+                """);
+        resources.await(Snapshot.class, "partial", "Succeeded", "False", "Partial", SOON);
+
+        String from = "snapshotRef: {name: partial}\n";
+        resources.apply("Restore", "refused", from + RENAMED.formatted("a"));
+        assertThat(resources
+                        .await(Restore.class, "refused", "Succeeded", "False", "SnapshotNotGood", SOON)
+                        .getMessage())
+                .contains("half (shard", "spec.partial");
+        resources.apply("Restore", "whole", from + "indices: [whole]\n" + RENAMED.formatted("b"));
+        resources.await(Restore.class, "whole", "Succeeded", "True", "Verified", SOON);
+        resources.apply(
+                "Restore",
+                "both",
+                from + "partial: true\nignoreIndexSettings: [index.routing.allocation.total_shards_per_node]\n"
+                        + RENAMED.formatted("c"));
+        assertThat(resources
+                        .await(Restore.class, "both", "Succeeded", "True", "PartlyVerified", SOON)
+                        .getMessage())
+                .contains("100 documents in 1 indices", "c-half (the snapshot lacks shard");
+        assertThat(api.count("c-half")).isBetween(1L, 19L);
+    }
+
+    private static String settings(Elastic api, String index) {
+        JsonNode settings =
+                api.get("/" + index + "/_settings").path(index).path("settings").path("index");
+        return settings.path("number_of_replicas").asText() + " "
+                + settings.path("refresh_interval").asText("null");
+    }
+}

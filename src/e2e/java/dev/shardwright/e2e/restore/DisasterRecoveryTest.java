@@ -1,0 +1,236 @@
+package dev.shardwright.e2e.restore;
+
+import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
+import dev.shardwright.e2e.harness.ChangeMonitor;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.NamespaceBackup;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.S3Server;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.e2e.harness.WrittenIndex;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Follows docs/disaster-recovery.md after a namespace was deleted. The bucket is in another namespace. */
+@EndToEnd
+@Tag("full")
+@Order(EndToEnd.LONGEST)
+@Execution(ExecutionMode.CONCURRENT)
+@DisplayName("Disaster recovery")
+class DisasterRecoveryTest {
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single");
+    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final String ORDERS = "orders";
+    private static final int IN_SNAPSHOT = 300;
+    private static final int LATER = 500;
+    private static final String KEYS = "s3-keys";
+    private static final String OVERWRITE = "snapshotRef: {name: old}\nconflict: Overwrite\n";
+
+    private S3Server s3;
+    private TestNamespace namespace;
+    private Resources resources;
+    private Cluster cluster;
+
+    @BeforeEach
+    void ready(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        namespace = namespaces.open("recovery");
+        resources = new Resources(namespace);
+        cluster = namespace.cluster(SINGLE.name());
+    }
+
+    @Test
+    @DisplayName("Disaster recovery with volumes: 0 documents lost, a finished Restore does not run again, a Snapshot"
+            + " finds its snapshot, the schedule goes on")
+    void withVolumes(TestNamespaces namespaces, Figures figures) {
+        String snapshot = startWithSnapshot(namespaces);
+        applySchedule();
+        resources.apply("Restore", "rollback", OVERWRITE);
+        resources.await(Restore.class, "rollback", "Succeeded", "True", "Verified", SOON);
+        assertThat(cluster.elastic().get("/_component_template/shardwright-*").path("component_templates"))
+                .as("marks")
+                .hasSize(1);
+        cluster.elastic().index(ORDERS, LATER);
+        awaitScheduledSnapshotAfter(Instant.EPOCH);
+
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("written"))) {
+            NamespaceBackup.of(namespace).putBackWithVolumes();
+            Instant putBack = Instant.now();
+            adoptAndAwaitGreen();
+
+            resources.await(Restore.class, "rollback", "Succeeded", "True", "AlreadyRestored", SOON);
+            assertFindsItsSnapshot(snapshot);
+            resources.delete(Restore.class, "rollback", SOON);
+            resources.apply("Restore", "rollback", OVERWRITE);
+            resources.await(Restore.class, "rollback", "Succeeded", "True", "AlreadyRestored", SOON);
+            awaitScheduledSnapshotAfter(putBack);
+
+            assertThat(cluster.elastic().count(ORDERS)).isEqualTo(LATER);
+            monitor.finishAndVerify(figures, "namespace-put-back");
+        }
+    }
+
+    @Test
+    @DisplayName("Disaster recovery without volumes: a new cluster forms, and an old Snapshot is restored and verified")
+    void withoutVolumes(TestNamespaces namespaces) {
+        String snapshot = startWithSnapshot(namespaces);
+
+        NamespaceBackup.of(namespace)
+                .putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
+        adoptAndAwaitGreen();
+        resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
+        patchRepository("{\"readOnly\": true}");
+        assertFindsItsSnapshot(snapshot);
+        resources.apply("Restore", "recovery", "snapshotRef: {name: old}\n");
+
+        resources.await(Restore.class, "recovery", "Succeeded", "True", "Verified", SOON);
+        assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_SNAPSHOT);
+    }
+
+    @Test
+    @DisplayName("Disaster recovery from Git and the bucket: the last snapshot is restored, a Snapshot finds its"
+            + " snapshot, the schedule goes on")
+    void fromGitAndBucket(TestNamespaces namespaces) {
+        String snapshot = startWithSnapshot(namespaces);
+
+        namespace.recreate();
+        applyCluster(true);
+        resources.apply(
+                "Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\nverification: None\n");
+        resources.await(Restore.class, "recovery", "Succeeded", "True", "NotVerified", Cluster.FORMATION);
+        assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_SNAPSHOT);
+
+        applySnapshot();
+        assertFindsItsSnapshot(snapshot);
+        patchRepository("{\"readOnly\": false, \"allowSecondWriter\": true}");
+        applySchedule();
+        awaitScheduledSnapshotAfter(Instant.EPOCH);
+    }
+
+    @Test
+    @DisplayName("Disaster recovery with claims whose volumes are empty: no second cluster forms, and Stalled says why")
+    void emptyVolumes() {
+        String uuid = namespace.apply(SINGLE).awaitGreen().uuid();
+
+        NamespaceBackup.of(namespace).putBackWithEmptyVolumes();
+        allowAdoption("\"true\"");
+
+        Condition stalled = resources.await(
+                ElasticCluster.class, cluster.name(), "Stalled", "True", "CannotElectMaster", Duration.ofMinutes(10));
+        assertThat(stalled.getMessage()).contains("data-single-node-0").containsIgnoringCase("empty");
+        assertThat(cluster.is("Ready")).isFalse();
+        assertThat(cluster.uuid()).isEqualTo(uuid);
+    }
+
+    /** Starts the cluster and takes the Snapshot "old". Returns its name in the repository. */
+    private String startWithSnapshot(TestNamespaces namespaces) {
+        s3 = S3Server.deploy(namespaces.open("bucket")).bucket("backups");
+        applyCluster(false);
+        Elastic elastic = cluster.awaitGreen().elastic();
+        elastic.send("PUT", "/" + ORDERS, "{\"settings\": {\"number_of_replicas\": 0}}");
+        elastic.index(ORDERS, IN_SNAPSHOT);
+        applySnapshot();
+        return awaitSnapshot();
+    }
+
+    private void applyCluster(boolean readOnly) {
+        namespace.apply(s3.keys().credentials(KEYS));
+        resources.apply("SnapshotRepository", "backups", """
+                clusterRef: {name: single}
+                readOnly: %s
+                s3:
+                  bucket: backups
+                  endpoint: %s
+                  pathStyleAccess: true
+                  credentials: {type: Static, secretName: %s}
+                """.formatted(readOnly, s3.endpoint(), KEYS));
+        namespace.apply(SINGLE);
+    }
+
+    private void patchRepository(String spec) {
+        namespace
+                .client()
+                .resources(SnapshotRepository.class)
+                .inNamespace(namespace.name())
+                .withName("backups")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
+    }
+
+    private void applySnapshot() {
+        resources.apply("Snapshot", "old", "repositoryRef: {name: backups}\nindices: [orders]\n");
+    }
+
+    private String awaitSnapshot() {
+        resources.await(Snapshot.class, "old", "Succeeded", "True", "Completed", SOON);
+        return resources.get(Snapshot.class, "old").getStatus().snapshot();
+    }
+
+    private void assertFindsItsSnapshot(String snapshot) {
+        assertThat(awaitSnapshot()).isEqualTo(snapshot);
+        assertThat(cluster.elastic().get("/_snapshot/backups/old*").findValuesAsText("snapshot"))
+                .containsExactly(snapshot);
+    }
+
+    private void applySchedule() {
+        resources.apply("SnapshotSchedule", "often", """
+                schedule: "* * * * *"
+                template: {spec: {repositoryRef: {name: backups}, indices: [orders]}}
+                """);
+    }
+
+    private void awaitScheduledSnapshotAfter(Instant time) {
+        Waiting.until(
+                "a scheduled snapshot",
+                SOON,
+                () -> resources.state(SnapshotSchedule.class, "often", ""),
+                () -> Optional.ofNullable(
+                                resources.get(SnapshotSchedule.class, "often").getStatus())
+                        .map(SnapshotScheduleStatus::lastSuccess)
+                        .filter(run -> Instant.parse(run.at()).isAfter(time))
+                        .isPresent());
+    }
+
+    private void adoptAndAwaitGreen() {
+        allowAdoption("\"true\"");
+        cluster.awaitGreen();
+        allowAdoption("null");
+        cluster.awaitSettled(A_FEW_NODES);
+    }
+
+    private void allowAdoption(String json) {
+        cluster.resource()
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"shardwright.dev/adopt-orphans\": " + json + "}}}");
+    }
+}

@@ -1,0 +1,167 @@
+package dev.shardwright.e2e.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterInUse;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.SharedFolder;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** Indices as in production: with rollover aliases, allocation filters and blocks, and system indices. */
+@EndToEnd
+@Order(EndToEnd.LONGEST + 5)
+@DisplayName("Real indices")
+class RealIndicesTest {
+    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration FORMATION = Duration.ofMinutes(8);
+
+    private static SharedFolder folder;
+    private static TestNamespace namespace;
+    private static Resources resources;
+    private static Elastic api;
+
+    @BeforeAll
+    static void cluster(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        namespace = namespaces.open("real");
+        folder = SharedFolder.in(namespace);
+        resources = new Resources(namespace);
+        ClusterManifest hot = folder.mountedBy(ClusterManifest.load("single").named("es"))
+                .with(m -> m.spec().withObject("/config").put("node.attr.temp", "hot"));
+        Cluster cluster = namespace.apply(hot).awaitGreen();
+        ClusterInUse.fill(cluster);
+        api = cluster.elastic();
+        repository("backups", "es", false);
+    }
+
+    private static void repository(String name, String cluster, boolean readOnly) {
+        resources.apply("SnapshotRepository", name, """
+                clusterRef: {name: %s}
+                fs: {location: %s/real}
+                readOnly: %s
+                """.formatted(cluster, SharedFolder.PATH, readOnly));
+        resources.await(SnapshotRepository.class, name, "Ready", "True", "Verified", FORMATION);
+    }
+
+    @Test
+    @DisplayName("the former write index of a rollover alias can be restored without the alias,"
+            + " and the message explains how")
+    void rolloverAlias() {
+        api.send("PUT", "/app-000001", """
+                {"settings": {"number_of_replicas": 0}, "aliases": {"app": {"is_write_index": true}}}""");
+        api.send("POST", "/app/_doc?refresh=true", "{\"a\":1}");
+        resources.apply("Snapshot", "app", "repositoryRef: {name: backups}\nindices: [app-000001]\n");
+        resources.await(Snapshot.class, "app", "Succeeded", "True", "Completed", SOON);
+        api.send("POST", "/app/_rollover", null);
+        api.send("DELETE", "/app-000001", null);
+
+        resources.apply("Restore", "app", "snapshotRef: {name: app}\n");
+        assertThat(awaitResult("app", "False", "AliasConflict"))
+                .isEqualTo("these aliases would have two write indices: app (app-000001 and app-000002). Set"
+                        + " spec.includeAliases to false to restore the indices without aliases");
+
+        String name = resources.get(Snapshot.class, "app").getStatus().snapshot();
+        resources.apply("Restore", "app-foreign", """
+                repositoryRef: {name: backups}
+                snapshot: %s
+                verification: None
+                """.formatted(name));
+        assertThat(awaitResult("app-foreign", "False", "Refused"))
+                .contains("alias [app] has more than one write index")
+                .endsWith("Set spec.includeAliases to false");
+
+        resources.apply("Restore", "app-copy", """
+                snapshotRef: {name: app}
+                rename: {pattern: (.+), replacement: copy-$1}
+                """);
+        awaitResult("app-copy", "True", "Verified");
+        resources.apply("Restore", "app-alone", "snapshotRef: {name: app}\nincludeAliases: false\n");
+        awaitResult("app-alone", "True", "Verified");
+        assertThat(api.get("/app-*/_alias/app").fieldNames()).toIterable().containsExactly("app-000002");
+    }
+
+    @Test
+    @DisplayName("a pattern with a dot includes system indices as feature states; closed and"
+            + " blocked indices do not fail the snapshot")
+    void systemClosedAndBlockedIndices() {
+        api.index("web", 10);
+        api.send("POST", "/web/_forcemerge?wait_for_completion=false", null);
+        Waiting.until("the system index .tasks", SOON, () -> "", () -> api.get(
+                        "/_cluster/state/metadata/.tasks?expand_wildcards=all&ignore_unavailable=true"
+                                + "&filter_path=metadata.indices.*.system")
+                .toString()
+                .contains("true"));
+        api.index("web-closed", 10);
+        api.send("POST", "/web-closed/_close", null);
+        api.index("web-blocked", 10);
+        api.send("PUT", "/web-blocked/_block/read", null);
+
+        resources.apply("Snapshot", "web", "repositoryRef: {name: backups}\nindices: [web*, \".*\"]\n");
+        assertThat(resources
+                        .await(Snapshot.class, "web", "Succeeded", "True", "Completed", SOON)
+                        .getMessage())
+                .contains("web-closed (it is closed)", "web-blocked (cluster_block_exception", "policies", "tasks");
+        JsonNode taken = api.get("/_snapshot/backups/"
+                        + resources.get(Snapshot.class, "web").getStatus().snapshot())
+                .path("snapshots")
+                .path(0);
+        assertThat(taken.path("include_global_state").asBoolean()).isTrue();
+        assertThat(taken.path("feature_states").findValuesAsText("feature_name"))
+                .contains("tasks");
+        api.send("DELETE", "/web,web-closed,web-blocked", null);
+    }
+
+    @Test
+    @DisplayName("an allocation filter that matches no node is reported before anything changes")
+    void allocationFilter(Operator operator) {
+        api.send("PUT", "/geo", """
+                {"settings": {"number_of_replicas": 0, "index.routing.allocation.require.temp": "hot"}}""");
+        api.index("geo", 10);
+        resources.apply("Snapshot", "geo", "repositoryRef: {name: backups}\nindices: [geo]\n");
+        resources.await(Snapshot.class, "geo", "Succeeded", "True", "Completed", SOON);
+        Elastic plain = namespace
+                .apply(folder.mountedBy(ClusterManifest.load("single").named("plain")))
+                .awaitGreen()
+                .elastic();
+        repository("reader", "plain", true);
+
+        String restore = "clusterRef: {name: plain}\nrepositoryRef: {name: reader}\nsnapshotRef: {name: geo}\n";
+        // The Restore waits two minutes for a matching node, and again after each restart of the operator.
+        operator.exclusively(() -> {
+            resources.apply("Restore", "geo", restore);
+            awaitResult("geo", "False", "NoMatchingNode");
+        });
+        assertThat(awaitResult("geo", "False", "NoMatchingNode"))
+                .startsWith(
+                        "no node of the cluster may hold geo, because of index.routing.allocation.require.temp: hot.")
+                .endsWith("spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
+        assertThat(plain.get("/_cluster/health").path("status").asText()).isEqualTo("green");
+
+        resources.apply(
+                "Restore", "geo-anywhere", restore + "ignoreIndexSettings: [index.routing.allocation.require.temp]\n");
+        awaitResult("geo-anywhere", "True", "Verified");
+        assertThat(plain.count("geo")).isEqualTo(10);
+    }
+
+    private static String awaitResult(String restore, String status, String reason) {
+        return resources
+                .await(Restore.class, restore, "Succeeded", status, reason, SOON)
+                .getMessage();
+    }
+}

@@ -1,0 +1,85 @@
+package dev.shardwright.e2e.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Samples;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Every sample works with the newest available version. The quickstart and the folders for kubectl apply -k have their
+ * own tests.
+ */
+@EndToEnd
+@Order(EndToEnd.SHORT + 5)
+@DisplayName("Samples")
+class SamplesBecomeReadyTest {
+    private static final Path SAMPLES = Path.of("samples");
+
+    @Test
+    @DisplayName("sample with its own users reaches Ready")
+    void ownUsers(TestNamespaces namespaces) {
+        reachesReady("custom-users.yaml", namespaces);
+    }
+
+    /** Runs in parallel, because the tests spend half of their time waiting. */
+    @Tag("full")
+    @Execution(ExecutionMode.CONCURRENT)
+    @ParameterizedTest(name = "sample {0} reaches Ready")
+    @MethodSource("files")
+    @DisplayName("samples:")
+    void reachesReady(String file, TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("sample");
+        List<HasMetadata> items = namespace.apply(Samples.read(file));
+
+        List<Cluster> clusters = items.stream()
+                .filter(i -> "ElasticCluster".equals(i.getKind()))
+                .map(i -> namespace
+                        .in(i.getMetadata().getNamespace())
+                        .cluster(i.getMetadata().getName()))
+                .toList();
+        assertThat(clusters).as("clusters in " + file).isNotEmpty();
+        clusters.forEach(Cluster::awaitGreen);
+        clusters.forEach(
+                c -> assertThat(c.elastic().nodes()).hasSameSizeAs(c.pods()).isNotEmpty());
+        clusters.forEach(c -> c.namespace().close());
+    }
+
+    static Stream<String> files() throws IOException {
+        try (Stream<Path> found = Files.walk(SAMPLES)) {
+            return found
+                    .filter(p -> p.toString().endsWith(".yaml") && !p.endsWith("quickstart.yaml"))
+                    .filter(p -> Files.notExists(p.resolveSibling("kustomization.yaml")))
+                    .filter(SamplesBecomeReadyTest::holdsCluster)
+                    .map(p -> SAMPLES.relativize(p).toString())
+                    .sorted()
+                    .toList()
+                    .stream();
+        }
+    }
+
+    private static boolean holdsCluster(Path file) {
+        try {
+            return Files.readString(file).contains("kind: ElasticCluster");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.shardwright.e2e.upgrade;
+
+import static dev.shardwright.e2e.harness.Changes.EVERY_NODE;
+import static dev.shardwright.e2e.harness.Changes.applyAndWait;
+import static dev.shardwright.e2e.harness.Changes.podNames;
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.e2e.harness.ChangeMonitor;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.Leftovers;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.WrittenIndex;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A rolling upgrade of Elasticsearch while an application writes. */
+@EndToEnd
+@DisplayName("Upgrade")
+@Tag("full")
+class RollingUpgradeTest {
+    private static final ClusterManifest FIVE = ClusterManifest.load("five");
+    private static final Duration LONGEST_GAP = Duration.ofSeconds(40);
+
+    @BeforeEach
+    void ready(Operator operator) {
+        operator.awaitReady();
+    }
+
+    @Test
+    @DisplayName("8.19 -> 9: masters last, never red, write gap at most 40 s, 0 documents lost")
+    void toTheNewest(TestNamespaces namespaces, Figures figures) {
+        upgrade(AVAILABLE.major(8), AVAILABLE.major(9), namespaces, figures);
+    }
+
+    @Test
+    @Tag("full")
+    @DisplayName("7.17 -> 8.19: masters last, never red, write gap at most 40 s, 0 documents lost")
+    void fromTheOldest(TestNamespaces namespaces, Figures figures) {
+        upgrade(AVAILABLE.major(7), AVAILABLE.major(8), namespaces, figures);
+    }
+
+    private static void upgrade(String old, String wanted, TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = namespaces
+                .open("upgrade")
+                .apply(FIVE.put("/version", '"' + old + '"'))
+                .awaitGreen();
+        assertThat(cluster.status().orElseThrow().version()).isEqualTo(old);
+        Leftovers before = Leftovers.of(cluster);
+
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            applyAndWait(cluster, FIVE.put("/version", '"' + wanted + '"'), EVERY_NODE);
+
+            assertThat(cluster.status().orElseThrow().version()).isEqualTo(wanted);
+            assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());
+            assertThat(Leftovers.of(cluster).exclusions()).isEqualTo(before.exclusions());
+            monitor.finishAndVerify(figures, "upgrade-from-" + old)
+                    .neverRed()
+                    .noMasterNewerThanData("master")
+                    .neverDown(1, podNames(cluster));
+            assertThat(monitor.history().restarts(pod -> true))
+                    .as("restarts of pods")
+                    .isEqualTo(5);
+            assertThat(monitor.writer().longestWait()).as("write gap").isLessThanOrEqualTo(LONGEST_GAP);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package dev.shardwright.e2e.validation;
+
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.shardwright.e2e.harness.AuditLog;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.ObjectVersions;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Requests;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Invalid changes to a running cluster: a message explains each one, and the cluster does not change. */
+@EndToEnd
+@Tag("full")
+@Tag(EndToEnd.MEASURES)
+@Isolated("counts the writes of the operator")
+@DisplayName("Bad input")
+class BadInputTest {
+    private static final ClusterManifest GOOD = ClusterManifest.load("single");
+    private static final String MISSING_VERSION = AVAILABLE.withoutImage();
+    private static final Duration SOON = Duration.ofMinutes(1);
+    private static final Duration LATER = Duration.ofMinutes(4);
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(15);
+    private static final int MAX_REQUESTS = 5;
+
+    private static Cluster cluster;
+
+    @BeforeAll
+    static void runningClusters(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        cluster = namespaces.open("bad-input").apply(GOOD).awaitGreen();
+    }
+
+    @ParameterizedTest(name = "bad input: {0}")
+    @MethodSource("dev.shardwright.e2e.validation.BadInput#refused")
+    @DisplayName("refused, and nothing changes:")
+    void refused(BadInput input) {
+        ObjectVersions before = ObjectVersions.of(cluster);
+
+        String message = apply(input.change().apply(GOOD)).orElseThrow(() -> new AssertionError("accepted: " + input));
+
+        assertThat(message).contains(input.words());
+        assertThat(ObjectVersions.of(cluster)).isEqualTo(before);
+    }
+
+    @ParameterizedTest(name = "bad input: {0}")
+    @MethodSource("dev.shardwright.e2e.validation.BadInput#explained")
+    @DisplayName("explained, nothing changes, no hot loop, and the corrected spec is accepted:")
+    void explained(BadInput input, AuditLog audit) {
+        assertUnchangedUntilFixed(cluster, GOOD, input.change().apply(GOOD), input.words(), audit);
+    }
+
+    @Test
+    @DisplayName("unsupported upgrade from 7.17 to 9: explained, nothing changes, no hot loop, and the corrected"
+            + " spec is accepted")
+    void jump(AuditLog audit) {
+        String version = AVAILABLE.major(7);
+        ClusterManifest manifest = GOOD.named("old").put("/version", version);
+        Cluster old = cluster.namespace().apply(manifest).awaitGreen();
+
+        assertUnchangedUntilFixed(
+                old, manifest, manifest.put("/version", "9.0.0"), List.of(version, "9.0.0", "8.19"), audit);
+        old.delete();
+    }
+
+    @Test
+    @DisplayName("names too long: refused or explained, and nothing is created")
+    void namesTooLong() {
+        ClusterManifest manifest = GOOD.named("a-cluster-with-a-name-that-leaves-no-room-for-anything-else");
+
+        Optional<String> refused = apply(manifest);
+        Cluster tooLong = cluster.namespace().cluster(manifest.name());
+        String message =
+                refused.orElseGet(() -> tooLong.await("Stalled", "True", SOON).getMessage());
+
+        assertThat(message).containsIgnoringCase("name").containsAnyOf("characters", "long");
+        assertThat(ObjectVersions.of(tooLong).objects()).isEmpty();
+        tooLong.resource().delete();
+    }
+
+    @Test
+    @DisplayName("version without an image, new cluster: Stalled reports it, and the corrected spec is applied")
+    void imageMissingFromTheStart() {
+        ClusterManifest manifest = GOOD.named("new");
+        cluster.namespace().apply(manifest.put("/version", MISSING_VERSION));
+        Cluster fresh = cluster.namespace().cluster("new");
+
+        Condition stalled = fresh.awaitStalledMessage("image", Duration.ofMinutes(3));
+        assertImageIsMissing(stalled);
+
+        cluster.namespace().apply(manifest);
+        fresh.awaitGreen();
+        assertThat(fresh.is("Stalled")).isFalse();
+        fresh.delete();
+    }
+
+    @Test
+    @DisplayName("version without an image, running cluster: at most one node restarts, Stalled reports it, and"
+            + " reverting works")
+    void imageMissingLater() {
+        Map<String, String> before = cluster.incarnations();
+        cluster.namespace().apply(GOOD.put("/version", MISSING_VERSION));
+
+        Condition stalled = cluster.awaitStalledMessage("image", LATER);
+        assertImageIsMissing(stalled);
+        Waiting.during(
+                "no further node restarts",
+                STABLE_PERIOD,
+                cluster::progress,
+                () -> cluster.incarnations().entrySet().stream()
+                                .filter(pod -> !pod.getValue().equals(before.get(pod.getKey())))
+                                .count()
+                        <= 1);
+
+        cluster.namespace().apply(GOOD);
+        cluster.awaitGreen();
+        assertThat(cluster.is("Stalled")).isFalse();
+    }
+
+    @Test
+    @DisplayName("new cluster without a master pool: refused, and nothing is created")
+    void newWithoutMasters() {
+        ClusterManifest manifest = GOOD.named("headless").putInPool("node", "roles", "[data]");
+
+        assertThatThrownBy(() -> cluster.namespace().apply(manifest))
+                .isInstanceOf(KubernetesClientException.class)
+                .hasMessageContaining("at least one pool needs the role master");
+        assertThat(ObjectVersions.of(cluster.namespace().cluster("headless")).objects())
+                .isEmpty();
+    }
+
+    /** Stalled is True at once only if a registry answers that the image does not exist. */
+    private static void assertImageIsMissing(Condition stalled) {
+        assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
+        assertThat(stalled.getStatus() + " " + stalled.getReason()).isIn("False PodsPending", "True NodesFailing");
+    }
+
+    private static void assertUnchangedUntilFixed(
+            Cluster target, ClusterManifest good, ClusterManifest bad, List<String> words, AuditLog audit) {
+        ObjectVersions before = ObjectVersions.of(target);
+        Optional<String> refused = apply(bad);
+        if (refused.isPresent()) {
+            assertThat(refused.get()).contains(words);
+            assertThat(ObjectVersions.of(target)).isEqualTo(before);
+            return;
+        }
+
+        Condition stalled = target.await("Stalled", "True", SOON);
+        Console.print("  " + stalled.getReason() + ": " + stalled.getMessage());
+        assertThat(stalled.getMessage()).contains(words);
+        assertThat(stalled.getReason()).isIn("InvalidSpec", "SecretMissing", "InvalidPodTemplate");
+        assertThat(target.is("Ready")).as("the cluster is still Ready").isTrue();
+
+        Instant from = Instant.now();
+        Waiting.during("nothing changes", STABLE_PERIOD, target::progress, () -> ObjectVersions.of(target)
+                .equals(before));
+        if (audit.available()) {
+            Requests made = audit.of(Operator.USER, from, Instant.now())
+                    .in(target.namespace().name());
+            assertThat(made.writes().size() + made.reads().size())
+                    .as("requests while stalled, which would show a hot loop: " + made)
+                    .isLessThanOrEqualTo(MAX_REQUESTS);
+        }
+
+        target.namespace().apply(good);
+        target.await("Stalled", "False", SOON);
+        target.awaitGreen();
+        assertThat(ObjectVersions.of(target)).isEqualTo(before);
+    }
+
+    /** Applies the manifest, and returns the error message if the API server rejects it. */
+    private static Optional<String> apply(ClusterManifest manifest) {
+        try {
+            cluster.namespace().apply(manifest);
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            String message =
+                    e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
+            Console.print("  refused: " + message);
+            return Optional.of(message);
+        }
+    }
+}
