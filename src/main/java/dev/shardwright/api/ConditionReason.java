@@ -65,7 +65,7 @@ public enum ConditionReason implements Reason {
             "True",
             "`spec.version` has another major version, and the cluster cannot run it yet, or that is not known. No node was"
                     + " changed",
-            "the message lists all obstacles, and what to do; see [upgrades](lifecycle.md#upgrades). To stay with the"
+            "the message lists all obstacles, and what to do; see [upgrades](changing-a-cluster.md#upgrades). To stay with the"
                     + " running version, set `spec.version` back"),
     NodesFailing(
             Stalled,
@@ -130,13 +130,13 @@ public enum ConditionReason implements Reason {
             "True",
             "a node cannot be drained: because of replicas, allocation filters or disk space, the other nodes"
                     + " cannot take its shards",
-            "the message names the index and what to do; see [the rules](lifecycle.md#the-rules)"),
+            "the message names the index and what to do; see [the rules](changing-a-cluster.md#the-rules)"),
     OnlyCopyOfShard(
             Stalled,
             "True",
             "a node cannot be restarted: it holds the only started copy of a shard",
             "add a replica to the index, or accept that it is unavailable during the restart:"
-                    + " [ignoreRules](lifecycle.md#ignoring-a-rule)"),
+                    + " [ignoreRules](changing-a-cluster.md#ignoring-a-rule)"),
     DataWouldBeLost(
             Stalled,
             "True",
@@ -323,7 +323,7 @@ public enum ConditionReason implements Reason {
             Overridden,
             "True",
             "`update.ignoreRules` disables rules of the plan",
-            "[remove them](lifecycle.md#ignoring-a-rule) when the change is done"),
+            "[remove them](changing-a-cluster.md#ignoring-a-rule) when the change is done"),
 
     NoObstacles(
             Upgradeable,

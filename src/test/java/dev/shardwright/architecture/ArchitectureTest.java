@@ -52,8 +52,9 @@ class ArchitectureTest {
                             "java.net..",
                             "jakarta..",
                             "io.quarkus..")
-                    .or(nameMatching(
-                            "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References|Workflows|Reconciler)"))
+                    .or(
+                            nameMatching(
+                                    "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References|Workflows|Reconciler)"))
                     .or(resideInAPackage("dev.shardwright.elasticsearch..")
                             .and(DescribedPredicate.describe(
                                     "talk to Elasticsearch",

@@ -35,7 +35,8 @@ class GuaranteesTest {
 
     @Test
     void guaranteeWithoutATestIsFound() throws IOException {
-        assertThat(problems("| Nothing is lost. | [rules](lifecycle.md) | | |")).containsExactly("no test");
+        assertThat(problems("| Nothing is lost. | [rules](changing-a-cluster.md) | | |"))
+                .containsExactly("no test");
         assertThat(problems("| Nothing is lost. | | simulation |")).containsExactly("not four columns");
         assertThat(problems("| Nothing is lost. | | | simulation |")).containsExactly("not a link: simulation");
     }

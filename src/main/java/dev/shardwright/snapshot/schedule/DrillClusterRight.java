@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.kubernetes.Names;
-import dev.shardwright.kubernetes.SharedRequest;
+import dev.shardwright.kubernetes.reconcile.SharedRequest;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

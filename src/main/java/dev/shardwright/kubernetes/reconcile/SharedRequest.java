@@ -1,4 +1,4 @@
-package dev.shardwright.kubernetes;
+package dev.shardwright.kubernetes.reconcile;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,7 +43,7 @@ public final class SharedRequest<T> {
     }
 
     /** Runs the action now if there is a result, or else when it arrives. Does not send the request. */
-    void onResult(Consumer<T> action) {
+    public void onResult(Consumer<T> action) {
         CompletableFuture<Void> unused = result.thenAccept(action);
     }
 }
