@@ -34,19 +34,21 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
     private static final String CERTIFICATE = "ca.crt";
     private static final String KEY = "ca.key";
 
+    static final HttpCertificate NONE = new HttpCertificate(List.of(), Optional.empty(), Optional.empty());
+
     /** The desired state. */
-    static HttpCertificate of(KibanaView view, Instant now) {
+    static HttpCertificate of(KibanaView view, CertificateChecks checks) {
         HttpTls tls = view.spec().http().tls();
         if (!tls.enabled()) {
-            return new HttpCertificate(List.of(), Optional.empty(), Optional.empty());
+            return NONE;
         }
         String name = KibanaNames.httpCertificates(view.name());
         StoredCertificate stored = StoredCertificate.of(name, view.own(Secret.class, name));
-        return tls.secretName() == null ? issued(view, stored, now) : copied(view, stored, now);
+        return tls.secretName() == null ? issued(view, stored, checks) : copied(view, stored, checks);
     }
 
-    private static HttpCertificate issued(KibanaView view, StoredCertificate stored, Instant now) {
-        CertificateChecks checks = view.tools().checks();
+    private static HttpCertificate issued(KibanaView view, StoredCertificate stored, CertificateChecks checks) {
+        Instant now = view.now();
         String service = KibanaNames.service(view.name());
         Optional<Secret> authority = view.own(Secret.class, KibanaNames.authority(view.name()));
         CertificateAuthority issuer = SecretData.text(authority, CERTIFICATE)
@@ -109,10 +111,10 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
     }
 
     /** Pods keep the last valid copy. */
-    private static HttpCertificate copied(KibanaView view, StoredCertificate stored, Instant now) {
+    private static HttpCertificate copied(KibanaView view, StoredCertificate stored, CertificateChecks checks) {
         String source = view.spec().http().tls().secretName();
-        HttpCertificateCopy own = HttpCertificateCopy.of(
-                source, view.secrets().get(source), stored, view.tools().checks(), now);
+        HttpCertificateCopy own =
+                HttpCertificateCopy.of(source, view.secrets().get(source), stored, checks, view.now());
         return new HttpCertificate(
                 own.copy().map(copy -> copy.secret(view.kibana())).stream().toList(),
                 own.copy().flatMap(StoredCertificate::certificate),

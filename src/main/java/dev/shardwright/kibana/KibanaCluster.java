@@ -77,6 +77,16 @@ record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> pro
         return problem.isEmpty() ? lookup.asOptional().map(endpoint -> endpoint.target()) : Optional.empty();
     }
 
+    /** The user that the pods are to have; empty if none is stored. */
+    Optional<Login> login(KibanaView view) {
+        return view.spec().clusterRef() != null ? KibanaUser.stored(view) : login;
+    }
+
+    /** Whether the pods have another user than the stored one, which each node must accept first. */
+    boolean hasNewLogin(KibanaView view) {
+        return view.spec().clusterRef() != null && !login(view).equals(view.deployedLogin());
+    }
+
     static Connection connection(Kibana kibana, Target target) {
         KibanaSpec spec = kibana.getSpec();
         boolean isPinned = target.trust() instanceof Trust.Given(var pems, var pinned) && pinned.isPresent();

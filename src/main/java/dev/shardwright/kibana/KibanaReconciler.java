@@ -5,27 +5,18 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaStatus;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.ChangeSignal;
-import dev.shardwright.kubernetes.ClientKubernetesApi;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.ErrorReporter;
 import dev.shardwright.kubernetes.EventWriter;
-import dev.shardwright.kubernetes.KubernetesApi;
-import dev.shardwright.kubernetes.LabelledObjects;
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.NamedSecrets;
+import dev.shardwright.kubernetes.ReconcileLock;
 import dev.shardwright.kubernetes.StatusApply;
 import dev.shardwright.kubernetes.TrimmedItemStore;
 import dev.shardwright.snapshot.clusters.ClusterResolver;
 import dev.shardwright.snapshot.clusters.DeletedClusters;
 import dev.shardwright.snapshot.reconcile.StartupGracePeriod;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -47,7 +38,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Reconciles a Kibana. The work is in {@link KibanaReconciliation}. */
+/** Reconciles a Kibana: observe, plan, act, report. */
 @ControllerConfiguration(
         name = "kibana",
         fieldManager = "shardwright",
@@ -56,20 +47,20 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
 public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable {
-    private static final List<Class<? extends HasMetadata>> KINDS =
-            List.of(Deployment.class, Pod.class, Service.class, Secret.class);
-
-    private final KubernetesClient client;
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final String registry;
     private final ChangeSignal<Kibana> signal = new ChangeSignal<>(this::forget);
     private final NamedSecrets secrets;
     private final ClusterPoll poll;
+    private final KibanaCaches caches = new KibanaCaches();
+    private final ReconcileLock lock = new ReconcileLock();
+    private final CertificateChecks checks = new CertificateChecks();
+    private final KibanaObserver observer;
+    private final KibanaActions actions;
     private final StatusApply<Kibana, KibanaStatus> statuses;
     private final EventWriter events;
     private final ErrorReporter<Kibana, KibanaStatus> errors;
-    private KibanaContext tools;
 
     /**
      * Creates the reconciler.
@@ -82,12 +73,19 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
             InstantSource clock,
             ClusterDirectory directory,
             @ConfigProperty(name = "shardwright.container-registry") String registry) {
-        this.client = client;
         this.clock = clock;
         this.directory = directory;
         this.registry = registry.replaceAll("/+$", "");
         this.secrets = new NamedSecrets(client, signal::changed);
         this.poll = new ClusterPoll(clock, signal::changed);
+        this.observer = new KibanaObserver(
+                client,
+                caches,
+                secrets,
+                new ClusterResolver(directory),
+                poll,
+                new StartupGracePeriod(clock, new DeletedClusters(client)::isGone));
+        this.actions = new KibanaActions(client, caches);
         this.statuses = new StatusApply<>(client, Kibana::new);
         this.events = new EventWriter(client);
         this.errors = new ErrorReporter<>(client, clock, Kibana::new, KibanaStatus.class, "Ready");
@@ -95,40 +93,33 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
 
     @Override
     public List<EventSource<?, Kibana>> prepareEventSources(EventSourceContext<Kibana> context) {
-        LabelledObjects<Kibana> objects = new LabelledObjects<>(context, Kibana.class, Labels.KIBANA);
-        KINDS.forEach(kind -> objects.add(kind, Labels.KIBANA, object -> {}));
-        KubernetesApi api = new ClientKubernetesApi(client);
-        tools = new KibanaContext(
-                client,
-                api,
-                new Applier(api, objects),
-                objects,
-                secrets,
-                new ClusterResolver(directory),
-                poll,
-                new StartupGracePeriod(clock, new DeletedClusters(client)::isGone),
-                new CertificateChecks(),
-                registry);
         directory.onChange(context.getPrimaryCache(), signal::changed);
-        List<EventSource<?, Kibana>> sources = new ArrayList<>(objects.sources());
+        List<EventSource<?, Kibana>> sources = new ArrayList<>(caches.register(context));
         sources.add(signal);
         return sources;
     }
 
     @Override
     public UpdateControl<Kibana> reconcile(Kibana kibana, Context<Kibana> context) {
-        return errors.unreadable(kibana, context).orElseGet(() -> {
-            if (kibana.isMarkedForDeletion()) {
-                return UpdateControl.noUpdate(); // Kubernetes deletes its objects
-            }
-            Instant now = clock.instant();
-            KibanaReconciliation.Result result = new KibanaReconciliation(tools, kibana, now).run();
-            result.status().filter(status -> !status.equals(kibana.getStatus())).ifPresent(status -> {
-                statuses.write(kibana, status, context);
-                writeEvents(kibana, status, now);
-            });
-            return UpdateControl.<Kibana>noUpdate().rescheduleAfter(result.next());
+        return errors.unreadable(kibana, context)
+                .or(() -> lock.run(ResourceID.fromResource(kibana), () -> reconcileOnce(kibana, context)))
+                .orElseGet(() -> UpdateControl.<Kibana>noUpdate().rescheduleAfter(Intervals.SOON));
+    }
+
+    private UpdateControl<Kibana> reconcileOnce(Kibana kibana, Context<Kibana> context) {
+        if (kibana.isMarkedForDeletion()) {
+            return UpdateControl.noUpdate(); // Kubernetes deletes its objects
+        }
+        Instant now = clock.instant();
+        KibanaObservation seen = observer.observe(kibana, now);
+        KibanaPlan plan = KibanaPlan.of(seen, KibanaCredentials.of(seen, checks), registry);
+        KibanaOutcome outcome = actions.act(kibana, plan);
+        KibanaReport report = KibanaReport.of(seen.view(), outcome);
+        report.status().filter(status -> !status.equals(kibana.getStatus())).ifPresent(status -> {
+            statuses.write(kibana, status, context);
+            writeEvents(kibana, status, now);
         });
+        return UpdateControl.<Kibana>noUpdate().rescheduleAfter(report.next());
     }
 
     /** An event for each new reason of Ready, and for each new problem. */
@@ -162,7 +153,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
     private void forget(ResourceID id) {
         secrets.forget(id);
         poll.forget(id);
-        tools.applier().forget(id);
+        actions.forget(id);
     }
 
     @Override

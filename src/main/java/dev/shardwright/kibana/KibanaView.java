@@ -1,17 +1,14 @@
 package dev.shardwright.kibana;
 
-import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.SecretRef;
 import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.kibana.plan.DeployedVersion;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.Rollout;
 import dev.shardwright.kibana.resources.KibanaObjects;
+import dev.shardwright.kibana.resources.KibanaYml;
 import dev.shardwright.kibana.resources.Rendering;
-import dev.shardwright.kubernetes.ApplyFailure;
-import dev.shardwright.kubernetes.DesiredObject;
 import dev.shardwright.kubernetes.ElasticVersion;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
@@ -21,8 +18,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,27 +30,38 @@ import java.util.stream.Stream;
  * A Kibana and its objects at the start of a reconcile.
  *
  * @param secrets the Secrets in the spec, and the one with the encryption keys, which has no owner
+ * @param objects the objects that have the names of its Secrets, its Service and its Deployment, whoever owns them
  * @param deployed the stored configuration of the pods
- * @param rollout its pods
+ * @param rollout the state of the pods
  */
 record KibanaView(
-        KibanaContext tools,
         Kibana kibana,
+        Instant now,
         Map<String, Optional<Secret>> secrets,
+        List<HasMetadata> objects,
+        List<Pod> pods,
         Optional<Rendering> deployed,
         Rollout rollout) {
 
-    static KibanaView of(KibanaContext tools, Kibana kibana, Instant now) {
+    static KibanaView of(
+            Kibana kibana,
+            Instant now,
+            Map<String, Optional<Secret>> secrets,
+            List<HasMetadata> objects,
+            List<Pod> pods) {
         String config = KibanaNames.config(kibana.getMetadata().getName());
         return new KibanaView(
-                tools,
                 kibana,
-                tools.secrets().of(ResourceID.fromResource(kibana), named(kibana)),
-                own(tools, kibana, Secret.class, config).flatMap(Rendering::read),
-                Rollout.of(tools.objects().list(Pod.class, kibana), now));
+                now,
+                secrets,
+                objects,
+                pods,
+                own(kibana, objects, Secret.class, config).flatMap(Rendering::read),
+                Rollout.of(pods, now));
     }
 
-    private static Set<String> named(Kibana kibana) {
+    /** The names of the Secrets that the spec needs. */
+    static Set<String> named(Kibana kibana) {
         KibanaSpec spec = kibana.getSpec();
         Set<String> names = new TreeSet<>();
         names.add(keysSecret(kibana));
@@ -143,29 +151,33 @@ record KibanaView(
                 || rollout.problem().filter(p -> p.reason().isActionNeeded()).isPresent();
     }
 
-    /** An object of this Kibana, with the writes of this reconcile. */
-    <T extends HasMetadata> Optional<T> own(Class<T> kind, String object) {
-        return own(tools, kibana, kind, object);
+    /** The user in the configuration of the pods. */
+    Optional<Login> deployedLogin() {
+        return deployed.flatMap(d -> KibanaYml.login(d.yml()));
+    }
+
+    /** The objects that have no owner, as backup tools and {@code --cascade=orphan} leave them. */
+    List<HasMetadata> orphans() {
+        return objects.stream()
+                .filter(object -> object.getMetadata().getOwnerReferences().isEmpty() && !object.isMarkedForDeletion())
+                .filter(object -> object.getMetadata()
+                        .getLabels()
+                        .entrySet()
+                        .containsAll(KibanaObjects.selector(kibana).entrySet()))
+                .toList();
+    }
+
+    /** An object that this Kibana owns. */
+    <T extends HasMetadata> Optional<T> own(Class<T> kind, String name) {
+        return own(kibana, objects, kind, name);
     }
 
     private static <T extends HasMetadata> Optional<T> own(
-            KibanaContext tools, Kibana kibana, Class<T> kind, String object) {
-        return tools.objects()
-                .get(kind, kibana.getMetadata().getNamespace(), object)
-                .filter(o -> Ownership.by(kibana, o));
-    }
-
-    /** Writes an object, unless the Kibana is paused. Returns why it could not be written. */
-    <T extends HasMetadata> Optional<Finding> apply(Class<T> kind, T object) {
-        return spec().paused()
-                ? Optional.empty()
-                : tools.applier().apply(kibana, DesiredObject.of(kind, object)).map(KibanaView::finding);
-    }
-
-    private static Finding finding(ApplyFailure failure) {
-        KibanaReason reason = failure.reason()
-                .map(r -> r == ConditionReason.NameTaken ? KibanaReason.NameTaken : KibanaReason.Rejected)
-                .orElse(KibanaReason.Starting);
-        return new Finding(reason, failure.message());
+            Kibana kibana, List<HasMetadata> objects, Class<T> kind, String name) {
+        return objects.stream()
+                .filter(kind::isInstance)
+                .filter(object -> object.getMetadata().getName().equals(name) && Ownership.by(kibana, object))
+                .map(kind::cast)
+                .findFirst();
     }
 }

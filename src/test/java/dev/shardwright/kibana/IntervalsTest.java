@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class KibanaReconciliationTest {
+class IntervalsTest {
     private static final Finding WAITS = new Finding(KibanaReason.WaitingForCluster, "");
     private static final Finding STALLED = new Finding(KibanaReason.SnapshotFailed, "");
 
@@ -21,6 +21,6 @@ class KibanaReconciliationTest {
     }
 
     private static Duration next(Finding... findings) {
-        return KibanaReconciliation.next(List.of(findings), Duration.ofSeconds(7));
+        return Intervals.next(List.of(findings), Duration.ofSeconds(7));
     }
 }

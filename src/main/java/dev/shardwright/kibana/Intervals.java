@@ -1,0 +1,31 @@
+package dev.shardwright.kibana;
+
+import dev.shardwright.kibana.plan.Finding;
+import java.time.Duration;
+import java.util.List;
+
+/** When a Kibana is reconciled again, if no event comes before. */
+final class Intervals {
+    /** While nothing changes. */
+    static final Duration STEADY = Duration.ofMinutes(1);
+
+    static final Duration WAITING = Duration.ofSeconds(3);
+
+    /** After a reconcile that could not finish. */
+    static final Duration SOON = Duration.ofSeconds(1);
+
+    private Intervals() {}
+
+    /** How long an answer of the cluster is valid. */
+    static Duration ofAnswer(KibanaView view, KibanaCluster cluster) {
+        return view.isSettled() && !cluster.hasNewLogin(view) ? STEADY : WAITING;
+    }
+
+    /** When a user must do something, an event usually reports it. So the operator tries again less often. */
+    static Duration next(List<Finding> findings, Duration maxAge) {
+        if (findings.isEmpty()) {
+            return maxAge;
+        }
+        return findings.stream().allMatch(f -> f.reason().isActionNeeded()) ? STEADY : WAITING;
+    }
+}

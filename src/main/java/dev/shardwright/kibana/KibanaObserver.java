@@ -1,0 +1,148 @@
+package dev.shardwright.kibana;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.ClusterResources;
+import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.elasticsearch.Target;
+import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.NamedSecrets;
+import dev.shardwright.snapshot.clusters.ClusterResolver;
+import dev.shardwright.snapshot.reconcile.StartupGracePeriod;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Makes all reads for the plan of a Kibana, and changes nothing. What is rarely needed has no cache: the API server is asked. */
+final class KibanaObserver {
+    private final KubernetesClient client;
+    private final KibanaCaches caches;
+    private final NamedSecrets secrets;
+    private final ClusterResolver clusters;
+    private final ClusterPoll poll;
+    private final StartupGracePeriod gracePeriod;
+
+    KibanaObserver(
+            KubernetesClient client,
+            KibanaCaches caches,
+            NamedSecrets secrets,
+            ClusterResolver clusters,
+            ClusterPoll poll,
+            StartupGracePeriod gracePeriod) {
+        this.client = client;
+        this.caches = caches;
+        this.secrets = secrets;
+        this.clusters = clusters;
+        this.poll = poll;
+        this.gracePeriod = gracePeriod;
+    }
+
+    KibanaObservation observe(Kibana kibana, Instant now) {
+        KibanaView view = KibanaView.of(
+                kibana,
+                now,
+                secrets.of(ResourceID.fromResource(kibana), KibanaView.named(kibana)),
+                objects(kibana),
+                caches.pods(kibana));
+        ObservedCluster cluster = cluster(view);
+        Optional<ElasticVersion> version =
+                cluster.version(view).filter(any -> view.orphans().isEmpty());
+        return new KibanaObservation(
+                view,
+                cluster,
+                version.isPresent() && view.mayNeedKeys() ? sharedKeys(view) : Optional.empty(),
+                version.filter(any -> view.spec().snapshotBeforeUpgrade()
+                                && !view.spec().paused())
+                        .flatMap(to -> cluster.upgradedFrom(view, to).map(from -> UpgradeSnapshot.name(view, from, to)))
+                        .map(name -> snapshot(kibana, name)));
+    }
+
+    private List<HasMetadata> objects(Kibana kibana) {
+        String name = kibana.getMetadata().getName();
+        return Stream.of(
+                        cached(kibana, Secret.class, KibanaNames.user(name)),
+                        cached(kibana, Secret.class, KibanaNames.authority(name)),
+                        cached(kibana, Secret.class, KibanaNames.httpCertificates(name)),
+                        cached(kibana, Secret.class, KibanaNames.config(name)),
+                        cached(kibana, Service.class, KibanaNames.service(name)),
+                        cached(kibana, Deployment.class, KibanaNames.deployment(name)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<HasMetadata> cached(Kibana kibana, Class<? extends HasMetadata> kind, String name) {
+        return caches.get(kind, kibana.getMetadata().getNamespace(), name).map(HasMetadata.class::cast);
+    }
+
+    /** The cluster is not asked while there are orphans, because nothing is decided before their adoption. */
+    private ObservedCluster cluster(KibanaView view) {
+        KibanaCluster access = KibanaCluster.of(view.kibana(), clusters, view.secrets());
+        boolean mayExist = gracePeriod.mayNotKnow(access.lookup());
+        Optional<Reply<ClusterPoll.State>> answer =
+                access.target().filter(any -> view.orphans().isEmpty()).flatMap(target -> ask(view, access, target));
+        return new ObservedCluster(
+                access, mayExist, answer, answer.flatMap(Reply::asOptional).flatMap(facts -> goal(view, facts)));
+    }
+
+    private Optional<Reply<ClusterPoll.State>> ask(KibanaView view, KibanaCluster access, Target target) {
+        ClusterPoll.Query query = new ClusterPoll.Query(
+                target,
+                access.hasNewLogin(view) ? access.login(view) : Optional.empty(),
+                view.mayNeedKeys() || view.running().isEmpty(),
+                ElasticVersion.parse(view.spec().version()),
+                view.deployedVersion());
+        return poll.latest(ResourceID.fromResource(view.kibana()), query, Intervals.ofAnswer(view, access));
+    }
+
+    private Optional<ElasticVersion> goal(KibanaView view, ClusterPoll.State facts) {
+        boolean newer = ElasticVersion.parse(view.spec().version())
+                .filter(wanted -> wanted.compareTo(facts.versions().last()) > 0)
+                .isPresent();
+        return newer && view.spec().clusterRef() != null
+                ? Optional.ofNullable(client.resources(ElasticCluster.class)
+                                .inNamespace(view.kibana().getMetadata().getNamespace())
+                                .withName(view.spec().clusterRef().name())
+                                .get())
+                        .flatMap(cluster ->
+                                ElasticVersion.parse(cluster.getSpec().version()))
+                : Optional.empty();
+    }
+
+    /** Two Kibanas of one cluster have the same saved objects. */
+    private Optional<String> sharedKeys(KibanaView view) {
+        return ClusterResources.ranked(client.resources(Kibana.class)
+                        .inNamespace(view.kibana().getMetadata().getNamespace())
+                        .list()
+                        .getItems())
+                .stream()
+                .takeWhile(other -> !other.getMetadata().getName().equals(view.name()))
+                .filter(other -> other.getSpec().sharesClusterWith(view.spec()))
+                .findFirst()
+                .map(KibanaView::keysSecret);
+    }
+
+    private UpgradeSnapshot snapshot(Kibana kibana, String name) {
+        String namespace = kibana.getMetadata().getNamespace();
+        Optional<Snapshot> taken = Optional.ofNullable(client.resources(Snapshot.class)
+                .inNamespace(namespace)
+                .withName(name)
+                .get());
+        List<SnapshotRepository> repositories = taken.isPresent()
+                ? List.of()
+                : ClusterResources.ranked(
+                        client.resources(SnapshotRepository.class).inNamespace(namespace).list().getItems().stream()
+                                .filter(r -> kibana.getSpec().sharesClusterWith(r.getSpec()))
+                                .toList());
+        return new UpgradeSnapshot(name, taken, repositories);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.shardwright.kibana;
+
+import dev.shardwright.cluster.security.KibanaLogins;
+import dev.shardwright.cluster.security.Passwords;
+import dev.shardwright.cluster.security.SecretData;
+import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.LoginRule;
+import dev.shardwright.kubernetes.KibanaNames;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The user of Kibana in an ElasticCluster. The controller of the cluster adds it to the file realm.
+ *
+ * @param secret the desired Secret
+ * @param isNew whether it has another login than the stored one
+ */
+record KibanaUser(Secret secret, boolean isNew) {
+
+    /** The desired state. A new password is random. */
+    static KibanaUser of(KibanaView view) {
+        Optional<Login> stored = stored(view);
+        LoginRule rule = LoginRule.decide(
+                KibanaNames.users(view.name()),
+                stored,
+                view.deployedLogin(),
+                view.deployed()
+                        .filter(d -> view.rollout().hasOnly(d.revision()))
+                        .isPresent(),
+                login(view, KibanaLogins.PREVIOUS),
+                Passwords::generate);
+        Map<String, String> texts = new TreeMap<>();
+        put(texts, "", rule.current());
+        rule.previous().ifPresent(login -> put(texts, KibanaLogins.PREVIOUS, login));
+        return new KibanaUser(
+                SecretData.of(view.kibana(), KibanaNames.user(view.name()), texts),
+                !stored.equals(Optional.of(rule.current())));
+    }
+
+    /** The login in the Secret; empty if there is none. */
+    static Optional<Login> stored(KibanaView view) {
+        return login(view, "");
+    }
+
+    private static Optional<Login> login(KibanaView view, String prefix) {
+        Optional<Secret> secret = view.own(Secret.class, KibanaNames.user(view.name()));
+        return SecretData.text(secret, prefix + KibanaLogins.USERNAME)
+                .flatMap(user -> SecretData.text(secret, prefix + KibanaLogins.PASSWORD)
+                        .map(password -> new Login(user, password)));
+    }
+
+    private static void put(Map<String, String> texts, String prefix, Login login) {
+        texts.put(prefix + KibanaLogins.USERNAME, login.username());
+        texts.put(prefix + KibanaLogins.PASSWORD, login.password());
+    }
+
+    /** Without the password, because this text may be written to a log. */
+    @Override
+    public String toString() {
+        return "KibanaUser[" + secret.getMetadata().getName() + "]";
+    }
+}

@@ -1,0 +1,98 @@
+package dev.shardwright.kibana;
+
+import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.PodTemplateRule;
+import dev.shardwright.kibana.plan.SavedObjects;
+import dev.shardwright.kibana.plan.VersionRule;
+import dev.shardwright.kibana.plan.VersionRule.ClusterState;
+import dev.shardwright.kubernetes.ElasticVersion;
+import dev.shardwright.snapshot.clusters.ErrorText;
+import java.util.Optional;
+
+/**
+ * What is known about the cluster of a Kibana.
+ *
+ * @param access how the operator and Kibana reach it
+ * @param mayExist whether the operator has just started, and may not have seen the cluster yet
+ * @param answer empty if the cluster cannot be asked, or has not answered yet
+ * @param goal the version in the spec of the cluster. It is read only while Kibana is to be newer than the nodes
+ */
+record ObservedCluster(
+        KibanaCluster access,
+        boolean mayExist,
+        Optional<Reply<ClusterPoll.State>> answer,
+        Optional<ElasticVersion> goal) {
+
+    /** Whether there is an answer, or a reason why none will come. */
+    boolean isKnown() {
+        return !mayExist && (access.target().isEmpty() || answer.isPresent());
+    }
+
+    Optional<ClusterPoll.State> facts() {
+        return answer.flatMap(Reply::asOptional);
+    }
+
+    Optional<SavedObjects> savedObjects() {
+        return facts().flatMap(ClusterPoll.State::savedObjects);
+    }
+
+    /** A new user only after all nodes accept it; until then, that of the pods. */
+    Optional<Login> acceptedLogin(KibanaView view) {
+        return facts().filter(ClusterPoll.State::accepted).isPresent() ? access.login(view) : view.deployedLogin();
+    }
+
+    /** The version for the pods; empty while the cluster is not known, or Kibana must not start. */
+    Optional<ElasticVersion> version(KibanaView view) {
+        return isKnown() ? versionRule(view).version() : Optional.empty();
+    }
+
+    /** The version that this one replaces; empty if this is no upgrade, or the Deployment already has it. */
+    Optional<ElasticVersion> upgradedFrom(KibanaView view, ElasticVersion version) {
+        return view.deployedVersion()
+                .reached(savedObjects())
+                .or(view::running)
+                .filter(from -> from.compareTo(version) < 0 && !view.running().equals(Optional.of(version)));
+    }
+
+    /** Only for a cluster that {@linkplain #isKnown is known}. */
+    VersionRule versionRule(KibanaView view) {
+        VersionRule rule = VersionRule.decide(
+                new VersionRule.Wanted(
+                        ElasticVersion.parse(view.spec().version()),
+                        PodTemplateRule.ownImage(view.spec()).isPresent()),
+                state(view),
+                view.deployedVersion(),
+                savedObjects(),
+                goal);
+        return new VersionRule(rule.version(), rule.finding().map(this::withProgress));
+    }
+
+    /** Why a cluster that {@linkplain #isKnown is known} does not answer. */
+    Optional<Finding> noAnswer(KibanaView view) {
+        return state(view) instanceof ClusterState.Unknown(Finding why) ? Optional.of(why) : Optional.empty();
+    }
+
+    private ClusterState state(KibanaView view) {
+        if (answer.isEmpty()) {
+            return new ClusterState.Unknown(access.problem().orElseThrow());
+        }
+        return switch (answer.get()) {
+            case Reply.Answer<ClusterPoll.State>(var facts) -> new ClusterState.Answers(facts.versions(), facts.red());
+            case Reply.Failure<ClusterPoll.State>(var problem, var message) ->
+                new ClusterState.Unknown(new Finding(
+                        view.running().isPresent()
+                                ? KibanaReason.ElasticsearchUnavailable
+                                : KibanaReason.WaitingForCluster,
+                        "Elasticsearch does not answer: " + ErrorText.noAnswer(access.lookup(), message)));
+        };
+    }
+
+    private Finding withProgress(Finding why) {
+        return facts().filter(known -> why.reason() == KibanaReason.WaitingForVersion)
+                .map(known -> new Finding(why.reason(), why.message() + " (nodes with it: " + known.oldest() + ")"))
+                .orElse(why);
+    }
+}
