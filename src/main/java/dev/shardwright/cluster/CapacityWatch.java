@@ -15,20 +15,17 @@ import dev.shardwright.elasticsearch.NodeDisk;
 import dev.shardwright.elasticsearch.Roles;
 import dev.shardwright.kubernetes.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Checks whether clusters have enough disk space for the next weeks and for the loss of a node. The result changes only
+ * Checks whether a cluster has enough disk space for the next weeks and for the loss of a node. The result changes only
  * after a new reading of the disks, and not because of small differences, so that the status is not written again and
  * again.
  */
@@ -45,27 +42,22 @@ final class CapacityWatch {
 
     private static final int SAME_DAY = 2;
 
-    private final Map<ResourceID, Assessment> last = new ConcurrentHashMap<>();
+    private Optional<Assessment> last = Optional.empty();
 
     /** @param risk empty if it is not known yet */
     private record Assessment(Instant at, DiskHistory history, Optional<CapacityRisk> risk) {}
 
     /** The risk for a cluster; empty if it is not known. Nothing is known while nodes change. */
     Optional<CapacityRisk> of(ElasticCluster cluster, Observation seen, Plan plan, Instant now) {
-        ResourceID id = ResourceID.fromResource(cluster);
-        Optional<Assessment> before = Optional.ofNullable(last.get(id));
+        Optional<Assessment> before = last;
         if (plan.isSettled() && !plan.isHibernated()) {
             UsableFacts.of(seen, plan.bootstrap(), now)
                     .filter(known -> before.filter(b -> read(known).isBefore(b.at().plus(BETWEEN)))
                             .isEmpty())
                     .flatMap(known -> assess(cluster, seen, plan, known, before, now))
-                    .ifPresent(next -> last.put(id, next));
+                    .ifPresent(next -> last = Optional.of(next));
         }
-        return Optional.ofNullable(last.get(id)).flatMap(Assessment::risk);
-    }
-
-    void forget(ResourceID id) {
-        last.remove(id);
+        return last.flatMap(Assessment::risk);
     }
 
     private static Optional<Assessment> assess(

@@ -31,12 +31,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The background work for clusters after a reconcile: requests to Elasticsearch and to single nodes. */
-final class ClusterWatches {
+final class ClusterWatches implements ReconcileSteps.Background {
     private static final Duration UPGRADE_CHECKS = Duration.ofSeconds(60);
 
     private final ElasticsearchMonitor monitor;
@@ -45,7 +43,6 @@ final class ClusterWatches {
     private final Optional<SecureSettingsLoader> loader;
     private final Children children;
     private final ClusterDirectory directory;
-    private final DiskPollPolicy diskPolls = new DiskPollPolicy();
 
     /**
      * Creates an object that watches nothing yet.
@@ -68,16 +65,12 @@ final class ClusterWatches {
         this.directory = directory;
     }
 
-    /** Updates the background work after a reconcile. Returns the time until more must be read, if that is known. */
-    Optional<Duration> follow(ElasticCluster cluster, ReconcileResult result) {
-        Optional<Duration> reading = diskPolls.until(ResourceID.fromResource(cluster), result);
-        followElasticsearch(cluster, result, reading);
+    @Override
+    public Optional<Duration> follow(ElasticCluster cluster, ReconcileResult result, PollMode mode) {
+        followElasticsearch(cluster, result, mode);
         followCertificates(cluster, result);
         loader.ifPresent(l -> loadSecureSettings(l, cluster, result));
-        // When a reading is due, its result causes a reconcile.
-        return Stream.of(reading.filter(Predicate.not(Duration::isZero)), followUpgrade(cluster, result))
-                .flatMap(Optional::stream)
-                .min(Duration::compareTo);
+        return followUpgrade(cluster, result);
     }
 
     /** While an upgrade is checked, users change what prevents it, and no event reports that. */
@@ -92,15 +85,14 @@ final class ClusterWatches {
         return Optional.of(UPGRADE_CHECKS);
     }
 
-    void forget(ResourceID id) {
-        diskPolls.forget(id);
+    void stop(ResourceID id) {
         monitor.forget(id);
         certificates.forget(id);
         upgrades.forget(id);
         directory.forget(id);
     }
 
-    private void followElasticsearch(ElasticCluster cluster, ReconcileResult result, Optional<Duration> reading) {
+    private void followElasticsearch(ElasticCluster cluster, ReconcileResult result, PollMode mode) {
         ResourceID id = ResourceID.fromResource(cluster);
         String user = Names.operatorUser(id.getName());
         // If the password is not stored yet, the nodes do not have it either.
@@ -116,8 +108,7 @@ final class ClusterWatches {
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
                             target));
-            monitor.watch(
-                    id, target, reading.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode());
+            monitor.watch(id, target, mode);
         }
     }
 

@@ -13,18 +13,16 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * Decides when disks and shards are read although nothing changes: about once a minute for clusters with autoscaling or with
  * copies that may need another awareness, and about once an hour for others.
  */
-public final class DiskPollPolicy {
+final class DiskPollPolicy {
     private static final Duration FOR_AUTOSCALING = Duration.ofSeconds(60);
     private static final Duration FOR_AWARENESS = Duration.ofSeconds(60);
     private static final Duration AT_RISK = Duration.ofMinutes(5);
@@ -36,22 +34,20 @@ public final class DiskPollPolicy {
     /** Reading shards and disks may be what a busy cluster could not answer in time. */
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(5);
 
-    private final Map<ResourceID, Instant> lastReading = new ConcurrentHashMap<>();
-    private final Map<ResourceID, Instant> lastFailure = new ConcurrentHashMap<>();
+    private Optional<Instant> lastReading = Optional.empty();
+    private Optional<Instant> lastFailure = Optional.empty();
 
     /** The time until the next reading, zero if it is due; empty if none is needed. */
-    public Optional<Duration> until(ResourceID id, ReconcileResult report) {
-        Optional<Duration> every = interval(id, report);
+    Optional<Duration> until(ReconcileResult report) {
+        Optional<Duration> every = interval(report);
         if (every.isEmpty()) {
             return Optional.empty();
         }
         UsableFacts.of(report.seen(), report.plan().bootstrap(), report.now())
                 .flatMap(Known::details)
                 .map(Details::at)
-                .ifPresent(at -> lastReading.put(id, at));
-        return Stream.of(
-                        Optional.ofNullable(lastReading.get(id)).map(at -> at.plus(every.get())),
-                        Optional.ofNullable(lastFailure.get(id)).map(at -> at.plus(AFTER_FAILURE)))
+                .ifPresent(at -> lastReading = Optional.of(at));
+        return Stream.of(lastReading.map(at -> at.plus(every.get())), lastFailure.map(at -> at.plus(AFTER_FAILURE)))
                 .flatMap(Optional::stream)
                 .map(due -> Duration.between(report.now(), due))
                 .filter(Duration::isPositive)
@@ -59,12 +55,12 @@ public final class DiskPollPolicy {
                 .or(() -> Optional.of(Duration.ZERO));
     }
 
-    private Optional<Duration> interval(ResourceID id, ReconcileResult report) {
+    private Optional<Duration> interval(ReconcileResult report) {
         if (Autoscaler.needsReadings(report.cluster(), report.plan())) {
             return Optional.of(FOR_AUTOSCALING);
         }
         if (report.seen().elasticsearch().pollFailure().isPresent()) {
-            lastFailure.put(id, report.now());
+            lastFailure = Optional.of(report.now());
             return Optional.empty();
         }
         if (mayDependOnAwareness(report)) {
@@ -75,6 +71,7 @@ public final class DiskPollPolicy {
                 || report.seen().elasticsearch().known().isEmpty()) {
             return Optional.empty();
         }
+        ResourceID id = ResourceID.fromResource(report.cluster());
         boolean red =
                 report.seen().elasticsearch().known().orElseThrow().health().status() == ClusterHealth.Status.RED;
         return Optional.of(
@@ -96,10 +93,5 @@ public final class DiskPollPolicy {
                                 .toList())
                         .filter(hosts -> Set.copyOf(hosts).size() < hosts.size())
                         .isPresent();
-    }
-
-    public void forget(ResourceID id) {
-        lastReading.remove(id);
-        lastFailure.remove(id);
     }
 }

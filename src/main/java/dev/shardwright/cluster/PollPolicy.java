@@ -2,41 +2,28 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Plan;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
-/** Decides how often each Elasticsearch cluster is polled. */
+/** Decides how often one Elasticsearch cluster is polled. */
 final class PollPolicy {
-    private final Set<ResourceID> clean = ConcurrentHashMap.newKeySet();
-    /** The clusters in which a poll has shown that no shutdown registration needs attention. */
-    private final Set<ResourceID> withoutShutdowns = ConcurrentHashMap.newKeySet();
+    /** Whether a poll has shown that nothing of a change is left. */
+    private boolean clean;
+    /** Whether a poll has shown that no shutdown registration needs attention. */
+    private boolean withoutShutdowns;
 
     /** A cluster is polled less often when nothing must be changed or removed in it, or when only a user can continue. */
-    PollMode of(ResourceID id, Plan plan) {
+    PollMode of(Plan plan) {
         if (!plan.isSettled()) {
-            clean.remove(id);
+            clean = false;
         } else if (plan.nothingLeftBehind() || plan.isHibernated()) {
-            clean.add(id);
+            clean = true;
         }
-        plan.readsShutdowns().ifPresent(reads -> {
-            if (reads) {
-                withoutShutdowns.remove(id);
-            } else {
-                withoutShutdowns.add(id);
-            }
-        });
-        if (!withoutShutdowns.contains(id) && plan.bootstrap().isOver() && !plan.isHibernated()) {
+        plan.readsShutdowns().ifPresent(reads -> withoutShutdowns = !reads);
+        if (!withoutShutdowns && plan.bootstrap().isOver() && !plan.isHibernated()) {
             return PollMode.CHANGING;
         }
-        if (clean.contains(id) || plan.waitsForUser()) {
+        if (clean || plan.waitsForUser()) {
             return PollMode.STEADY;
         }
         return plan.changesNodes() || plan.isSettled() ? PollMode.CHANGING : PollMode.ACTIVE;
-    }
-
-    void forget(ResourceID id) {
-        withoutShutdowns.remove(id);
-        clean.remove(id);
     }
 }

@@ -1,81 +1,98 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.cluster.actions.PlanExecutor;
-import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Problem;
-import dev.shardwright.cluster.plan.QuantityNotation;
 import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.cluster.status.ProgressWatch;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.kubernetes.ApplyFailure;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The middle of a reconcile of one cluster: plans from an observation, and acts. */
+/** One reconcile of one cluster, from the observation to the status. The operator and the simulation both run it. */
 public final class Reconciliation {
-    private final CredentialsSource credentialsSource;
-    private final PlanExecutor executor;
-    private final Planning planning;
-    private final PollPolicy polls = new PollPolicy();
-    private final CapacityWatch capacity = new CapacityWatch();
-    private final UnreadyWatch unready = new UnreadyWatch();
-    private final ProgressWatch progress = new ProgressWatch();
+    static final Duration SOON = Duration.ofSeconds(1);
 
-    /** Manages the credentials of a cluster. */
-    public interface CredentialsSource {
-        /** The desired credentials, based on the existing ones. */
-        Credentials reconcile(ElasticCluster cluster, Observation seen, Instant now);
-    }
+    private final ReconcileSteps steps;
+    private final Planning planning;
 
     public interface Planning {
         /** The plan. Must have no side effects. */
         Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
     }
 
-    public Reconciliation(CredentialsSource credentialsSource, PlanExecutor executor, Planning planning) {
-        this.credentialsSource = credentialsSource;
-        this.executor = executor;
+    /** The resource that gets the result. */
+    public interface Reporting {
+        /** Whether it was deleted during the reconcile. */
+        boolean isGone();
+
+        /** Returns the time after which there is more to report although nothing changes. */
+        Optional<Duration> publish(ReconcileResult result, StatusPace pace);
+    }
+
+    public Reconciliation(ReconcileSteps steps, Planning planning) {
+        this.steps = steps;
         this.planning = planning;
     }
 
-    public ReconcileResult run(ElasticCluster asked, Observation found, Instant now) {
-        return run(asked, new NodeIdentities(List.of()), found, now);
-    }
+    /** Returns the time until the next reconcile; empty if only an event can change the result. */
+    public Optional<Duration> run(ElasticCluster asked, ClusterState state, Reporting reporting) {
+        // Observe.
+        Instant now = steps.clock().instant();
+        Observation found = steps.observer().observe(asked);
+        if (steps.labels().restore(asked, found)) {
+            return Optional.of(SOON);
+        }
 
-    /** The same for a cluster whose repositories may give identities to its pods. */
-    ReconcileResult run(ElasticCluster asked, NodeIdentities identities, Observation found, Instant now) {
-        ElasticCluster sized = AutoscaledSizes.applyTo(identities.addTo(asked), found);
-        Credentials credentials = credentialsSource.reconcile(sized, found, now);
+        // Derive the effective spec and the credentials.
+        EffectiveSpec.Draft draft =
+                EffectiveSpec.draft(asked, steps.repositories().apply(asked), found);
+        Credentials credentials = steps.credentials().reconcile(draft, state.credentials(), found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
-        ElasticCluster cluster = identities.withRegion(QuantityNotation.normalize(sized, seen), seen);
-        Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
-        List<ApplyFailure> failures = executor.act(cluster, seen, plan, credentials);
-        List<AutoscalingStatus> sizes = Autoscaler.decide(cluster, seen, plan, now);
-        PollMode pollMode = polls.of(ResourceID.fromResource(cluster), plan);
-        return progress.follow(new ReconcileResult(
-                cluster,
-                seen,
-                plan,
-                sizes,
-                credentials,
-                failures,
-                pollMode,
-                capacity.of(cluster, seen, plan, now),
-                unready.of(ResourceID.fromResource(cluster), seen, plan, now),
-                now));
-    }
+        ElasticCluster cluster = draft.complete(seen).cluster();
 
-    void forget(ResourceID id) {
-        polls.forget(id);
-        capacity.forget(id);
-        unready.forget(id);
-        progress.forget(id);
+        // Plan.
+        Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
+
+        // Act.
+        List<ApplyFailure> failures = steps.executor().act(cluster, seen, plan, credentials);
+
+        // Assess the outcome.
+        ReconcileResult result = state.progress()
+                .follow(new ReconcileResult(
+                        cluster,
+                        seen,
+                        plan,
+                        Autoscaler.decide(cluster, seen, plan, now),
+                        credentials,
+                        failures,
+                        state.polls().of(plan),
+                        state.capacity().of(cluster, seen, plan, now),
+                        state.unready().of(seen, plan, now),
+                        now));
+
+        // Keep watching. When a reading of the disks is due, its result causes a reconcile.
+        Optional<Duration> disks = state.diskPolls().until(result);
+        PollMode mode = disks.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode();
+        Optional<Duration> background = steps.background().follow(asked, result, mode);
+
+        // Report.
+        if (reporting.isGone()) {
+            return Optional.of(SOON);
+        }
+        if (result.isTooEarly()) {
+            return Optional.empty();
+        }
+        Optional<Duration> status = reporting.publish(result, state.statusPace());
+        return Stream.of(state.requeues().after(result), disks.filter(Duration::isPositive), background, status)
+                .flatMap(Optional::stream)
+                .min(Duration::compareTo);
     }
 }

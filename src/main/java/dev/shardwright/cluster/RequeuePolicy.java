@@ -6,20 +6,17 @@ import dev.shardwright.cluster.plan.SecureSettingsReload;
 import dev.shardwright.cluster.plan.VolumeResize;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.ApplyFailure;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Decides when the next reconcile happens without an event: soon after a temporary failure, and then less and less
  * often; otherwise when the current state leads to another plan because of its duration. There is no such reconcile if
  * the cluster only waits for a user.
  */
-public final class RequeuePolicy {
+final class RequeuePolicy {
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration SLOWEST = Duration.ofSeconds(60);
     /** While a change is in progress, the cluster is reconciled again after this time, even without an event. */
@@ -27,20 +24,20 @@ public final class RequeuePolicy {
 
     private static final int MOST_DOUBLINGS = 6;
 
-    private final Map<ResourceID, Integer> failures = new ConcurrentHashMap<>();
+    private int failuresInARow;
 
     /** The time until the next reconcile; empty if only an event can change the result. */
-    public Optional<Duration> after(ResourceID id, ReconcileResult report) {
+    Optional<Duration> after(ReconcileResult report) {
         if (report.failures().isEmpty()) {
-            failures.remove(id);
+            failuresInARow = 0;
             return reasons(report).stream().min(Duration::compareTo);
         }
         if (report.failures().stream().allMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache)) {
             return Optional.of(SOON);
         }
         boolean refused = report.failures().stream().anyMatch(f -> f.reason().isPresent());
-        int count = failures.merge(id, 1, Integer::sum);
-        Duration pause = Duration.ofSeconds(1L << Math.min(count, MOST_DOUBLINGS));
+        failuresInARow++;
+        Duration pause = Duration.ofSeconds(1L << Math.min(failuresInARow, MOST_DOUBLINGS));
         return Optional.of(refused || pause.compareTo(SLOWEST) > 0 ? SLOWEST : pause);
     }
 
@@ -81,9 +78,5 @@ public final class RequeuePolicy {
     /** This ends when there are newer facts, even if they are equal. No event reports that. */
     private static boolean isJoining(ReconcileResult report) {
         return report.plan().nodes().stream().anyMatch(n -> n.state() == NodeCondition.State.Joining);
-    }
-
-    public void forget(ResourceID id) {
-        failures.remove(id);
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.operator;
 
+import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.RunningReconciles;
 import dev.shardwright.snapshot.clusters.ConnectionPool;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,13 +61,9 @@ public class Leadership {
     private volatile boolean stopping;
     private volatile boolean ended;
 
-    Leadership(
-            @ConfigProperty(name = "shardwright.lease.namespace", defaultValue = "default") String namespace,
-            @ConfigProperty(name = "shardwright.identity", defaultValue = "shardwright") String identity,
-            KubernetesClient client,
-            InstantSource clock) {
-        this.namespace = namespace;
-        this.identity = identity;
+    Leadership(OperatorSettings settings, KubernetesClient client, InstantSource clock) {
+        this.namespace = settings.leaseNamespace();
+        this.identity = settings.identity();
         this.client = client;
         this.watchdog = new LeaseWatchdog(
                 clock,

@@ -2,6 +2,7 @@ package dev.shardwright.operator;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.kubernetes.ClientJson;
+import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.RunningReconciles;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
@@ -16,14 +17,31 @@ import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Beans for classes that the operator does not define. */
+/** Beans for the settings, and for classes that the operator does not define. */
 @Singleton
 public class OperatorBeans {
     @Produces
     @Singleton
     InstantSource clock() {
         return InstantSource.system();
+    }
+
+    /**
+     * Each property is read by its name. A mapping of the whole prefix would make the start depend on all other keys that
+     * begin with it.
+     */
+    @Produces
+    @Singleton
+    OperatorSettings settings(
+            @ConfigProperty(name = "shardwright.lease.namespace", defaultValue = "default") String leaseNamespace,
+            @ConfigProperty(name = "shardwright.identity", defaultValue = "shardwright") String identity,
+            @ConfigProperty(name = "shardwright.secure-settings.reload", defaultValue = "false") boolean reload,
+            @ConfigProperty(name = "shardwright.container-registry") String registry,
+            @ConfigProperty(name = "shardwright.zone-keys") Set<String> zoneKeys) {
+        return new OperatorSettings(leaseNamespace, identity, reload, registry, zoneKeys);
     }
 
     /** The configuration of the Kubernetes client for reading resources. */

@@ -12,6 +12,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.ElasticClusterReconciler;
 import dev.shardwright.kibana.KibanaReconciler;
+import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.lifecycle.IndexLifecycleReconciler;
 import dev.shardwright.operator.metrics.FleetMetrics;
 import dev.shardwright.snapshot.backup.SnapshotReconciler;
@@ -85,8 +86,11 @@ final class RunningOperator implements AutoCloseable {
         };
         ClusterDirectory clusters = new ClusterDirectory();
         connections = new ConnectionPool(clock);
-        reconciler =
-                new ElasticClusterReconciler(client, clock, clusters, false, ElasticClusterSpec.REGISTRY, ZONE_KEYS);
+        reconciler = new ElasticClusterReconciler(
+                client,
+                clock,
+                clusters,
+                new OperatorSettings("default", "shardwright", false, ElasticClusterSpec.REGISTRY, ZONE_KEYS));
         repositories = new SnapshotRepositoryReconciler(client, clock, clusters, connections);
         snapshots = new SnapshotReconciler(client, clock, clusters, connections);
         restores = new RestoreReconciler(client, clock, clusters, connections);

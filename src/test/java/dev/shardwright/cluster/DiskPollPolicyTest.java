@@ -11,7 +11,6 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.FailureKind;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,9 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The disks of clusters with autoscaling are read once a minute, all others about once an hour. */
 class DiskPollPolicyTest {
-    private static final ResourceID ID = new ResourceID("es", "ns");
-
-    private final DiskPollPolicy policy = new DiskPollPolicy();
+    private DiskPollPolicy policy = new DiskPollPolicy();
 
     private static ElasticCluster scaling(String more) {
         ElasticCluster cluster = Fixtures.formed(Fixtures.clusterWith(more));
@@ -42,19 +39,17 @@ class DiskPollPolicyTest {
     private Optional<Duration> until(ElasticCluster cluster, ElasticsearchFacts facts, int second) {
         Instant now = Fixtures.NOW.plusSeconds(second);
         var seen = World.settled(cluster).facts(facts).observe();
-        return policy.until(
-                ID,
-                new ReconcileResult(
-                        cluster,
-                        seen,
-                        Planner.plan(cluster, seen, now),
-                        List.of(),
-                        Fixtures.noCredentials(),
-                        List.of(),
-                        PollMode.STEADY,
-                        Optional.empty(),
-                        Map.of(),
-                        now));
+        return policy.until(new ReconcileResult(
+                cluster,
+                seen,
+                Planner.plan(cluster, seen, now),
+                List.of(),
+                Fixtures.noCredentials(),
+                List.of(),
+                PollMode.STEADY,
+                Optional.empty(),
+                Map.of(),
+                now));
     }
 
     @Test
@@ -67,7 +62,7 @@ class DiskPollPolicyTest {
         assertThat(until(cluster, notRead, 10)).contains(Duration.ofSeconds(49));
         assertThat(until(cluster, notRead, 59)).contains(Duration.ZERO);
         assertThat(until(cluster, notRead, 80)).as("still not answered").contains(Duration.ZERO);
-        policy.forget(ID);
+        policy = new DiskPollPolicy();
         assertThat(until(cluster, notRead, 1)).contains(Duration.ZERO);
     }
 

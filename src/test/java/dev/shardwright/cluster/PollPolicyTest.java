@@ -4,22 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.elasticsearch.Shutdowns.Entry;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class PollPolicyTest {
-    private static final ResourceID ID = new ResourceID("es", "ns");
 
     /** An upgrade can wait for days until its user has reindexed the data. */
     @Test
     void clusterThatWaitsForItsUserIsNotPolledEverySecond() {
         Scene scene = Scene.running("master 3 master", "data 3 data").changed();
-        assertThat(new PollPolicy().of(ID, scene.plan())).isEqualTo(PollMode.CHANGING);
-        assertThat(new PollPolicy().of(ID, scene.planWithProblem("a Secret is missing")))
+        assertThat(new PollPolicy().of(scene.plan())).isEqualTo(PollMode.CHANGING);
+        assertThat(new PollPolicy().of(scene.planWithProblem("a Secret is missing")))
                 .isEqualTo(PollMode.STEADY);
         scene.away("es-data-1");
-        assertThat(new PollPolicy().of(ID, scene.planWithProblem("a Secret is missing")))
+        assertThat(new PollPolicy().of(scene.planWithProblem("a Secret is missing")))
                 .isEqualTo(PollMode.ACTIVE);
     }
 
@@ -27,15 +25,15 @@ class PollPolicyTest {
     void registrationsAreReadUntilAPollShowsThatNoneIsLeft() {
         PollPolicy policy = new PollPolicy();
         Scene scene = Scene.running("master 3 master", "data 3 data").away("es-data-1");
-        assertThat(policy.of(ID, scene.answers(a -> a.detailsAge(null)).plan()))
+        assertThat(policy.of(scene.answers(a -> a.detailsAge(null)).plan()))
                 .as("after a start of the operator")
                 .isEqualTo(PollMode.CHANGING);
         scene.answers(a -> a.detailsAge(Duration.ZERO)
                 .shutdowns(new Entry("id-es-data-1", "RESTART", "shardwright: rolling restart")));
-        assertThat(policy.of(ID, scene.plan())).isEqualTo(PollMode.CHANGING);
-        assertThat(policy.of(ID, scene.answers(Answer::shutdowns).plan())).isEqualTo(PollMode.ACTIVE);
-        assertThat(policy.of(ID, scene.answers(a -> a.detailsAge(null)).plan())).isEqualTo(PollMode.ACTIVE);
-        assertThat(policy.of(ID, scene.pod("es-data-0", Pods::running).plan()))
+        assertThat(policy.of(scene.plan())).isEqualTo(PollMode.CHANGING);
+        assertThat(policy.of(scene.answers(Answer::shutdowns).plan())).isEqualTo(PollMode.ACTIVE);
+        assertThat(policy.of(scene.answers(a -> a.detailsAge(null)).plan())).isEqualTo(PollMode.ACTIVE);
+        assertThat(policy.of(scene.pod("es-data-0", Pods::running).plan()))
                 .as("a node is listed, but not ready")
                 .isEqualTo(PollMode.CHANGING);
     }

@@ -10,7 +10,6 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ReconcileResult;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ class RequeuePolicyTest {
                 Optional.empty(),
                 Map.of(),
                 Fixtures.NOW);
-        assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report).filter(Duration.ofSeconds(1)::equals))
+        assertThat(new RequeuePolicy().after(report).filter(Duration.ofSeconds(1)::equals))
                 .matches(after -> after.isPresent() == soon);
     }
 
@@ -97,7 +96,7 @@ class RequeuePolicyTest {
                 Optional.empty(),
                 Map.of(),
                 Fixtures.NOW);
-        assertThat(new RequeuePolicy().after(new ResourceID("es", "ns"), report))
+        assertThat(new RequeuePolicy().after(report))
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
     }
 
@@ -139,7 +138,7 @@ class RequeuePolicyTest {
                 Optional.empty(),
                 Map.of(),
                 Fixtures.NOW);
-        return new RequeuePolicy().after(new ResourceID("es", "ns"), report);
+        return new RequeuePolicy().after(report);
     }
 
     private static AutoscalingStatus entry(int replicas, String storage) {

@@ -287,10 +287,9 @@ class GuaranteesTest {
         world = world(
                 SPEC,
                 false,
-                (credentialsSource, executor) ->
-                        new Reconciliation(credentialsSource, executor, (cluster, seen, known, now) -> {
-                            throw new IllegalStateException("simulated");
-                        }));
+                steps -> new Reconciliation(steps, (cluster, seen, known, now) -> {
+                    throw new IllegalStateException("simulated");
+                }));
         world.operator().start();
         assertBroken("ReconcileSucceeds", () -> advance(10_000));
     }

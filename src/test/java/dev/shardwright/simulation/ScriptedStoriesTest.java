@@ -67,9 +67,8 @@ class ScriptedStoriesTest {
     @Test
     @DisplayName("E5 a guarantee breaks if pods without a StatefulSet are not counted")
     void orphanedPodsHaveToBeCounted() {
-        ReconciliationFactory blind = (credentialsSource, executor) -> new Reconciliation(
-                credentialsSource,
-                executor,
+        ReconciliationFactory blind = steps -> new Reconciliation(
+                steps,
                 (cluster, seen, known, now) ->
                         Planner.plan(withoutPlan(cluster), withoutOrphans(seen), known, now, Set.of()));
         assertThat(ScriptRunner.run(ScriptedStory.PODS_ORPHANED_WHILE_SHRINKING, 1, blind, false)

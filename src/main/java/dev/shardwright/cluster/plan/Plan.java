@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param elasticsearchSteps changes of the Elasticsearch cluster, in order
  * @param problems why the operator changes nothing; empty if there are none
  * @param paused whether the user paused the cluster
+ * @param mayAct whether the spec is applied: there is no problem, no pause, and the bootstrap is not on hold
  * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion or shutdown registration of the
  *     operator
  * @param readsShutdowns whether the next polls must read the shutdown registrations; empty if the facts do not show it
@@ -36,6 +37,7 @@ public record Plan(
         List<ElasticsearchStep> elasticsearchSteps,
         List<Problem> problems,
         boolean paused,
+        boolean mayAct,
         boolean nothingLeftBehind,
         Optional<Boolean> readsShutdowns,
         Optional<Boolean> evictionsAllowed,
@@ -48,11 +50,6 @@ public record Plan(
             return Evictions.UNREADY;
         }
         return evictionsAllowed.orElse(false) ? Evictions.ONE : Evictions.NONE;
-    }
-
-    /** Whether objects may be changed in this reconcile. */
-    public boolean mayAct() {
-        return problems.isEmpty() && !paused && !bootstrap.isOnHold();
     }
 
     /** Whether the credentials of a running cluster are kept up to date although its spec may not be applied. */

@@ -85,6 +85,7 @@ public final class Planner {
                 List.copyOf(steps),
                 List.copyOf(problems),
                 paused,
+                mayAct,
                 nothingLeftBehind(s),
                 ShutdownPlanner.mustBeRead(s, nodes),
                 EvictionRule.allowsOne(s, mayAct ? nodes : List.of()),

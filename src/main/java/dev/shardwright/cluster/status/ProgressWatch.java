@@ -4,7 +4,6 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.kubernetes.Conditions;
 import dev.shardwright.kubernetes.Timestamps;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -12,11 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Remembers when each cluster last made {@link Progress}. Nothing of this is written to the status. An operator that has just
+ * Remembers when a cluster last made {@link Progress}. Nothing of this is written to the status. An operator that has just
  * started estimates it from the times in the conditions and in the pods.
  */
 public final class ProgressWatch {
@@ -26,8 +24,10 @@ public final class ProgressWatch {
     /** Moves of shards leave no time in Kubernetes. So an operator watches for this long before it reports a new stall. */
     private static final Duration FIRST_LOOK = Duration.ofMinutes(2);
 
+    private boolean isFirstResult = true;
+
     /** Empty for a cluster that waits for nothing. */
-    private final Map<ResourceID, Optional<Wait>> clusters = new ConcurrentHashMap<>();
+    private Optional<Wait> current = Optional.empty();
 
     /**
      * A wait for one generation of the spec.
@@ -39,23 +39,23 @@ public final class ProgressWatch {
 
     /** The same result with the time of the last progress, if the cluster waits. */
     public ReconcileResult follow(ReconcileResult report) {
-        ResourceID id = ResourceID.fromResource(report.cluster());
         if (!Progress.isAwaited(report)) {
-            clusters.put(id, Optional.empty());
+            remember(Optional.empty());
             return report;
         }
         Long generation = report.cluster().getMetadata().getGeneration();
         Instant now = report.now();
-        Wait before = clusters.getOrDefault(id, resumed(report))
+        Wait before = (isFirstResult ? resumed(report) : current)
                 .filter(wait -> Objects.equals(wait.generation(), generation))
                 .orElseGet(() -> new Wait(generation, now, now, Map.of()));
         Wait after = next(before, report);
-        clusters.put(id, Optional.of(after));
+        remember(Optional.of(after));
         return report.withProgress(after.lastProgress());
     }
 
-    public void forget(ResourceID id) {
-        clusters.remove(id);
+    private void remember(Optional<Wait> wait) {
+        isFirstResult = false;
+        current = wait;
     }
 
     private static Wait next(Wait before, ReconcileResult report) {

@@ -1,23 +1,16 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.api.ConditionReason;
-import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.kubernetes.ApiErrors;
 import dev.shardwright.kubernetes.StatusApply;
 import dev.shardwright.kubernetes.StatusGate;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,16 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class StatusPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(StatusPublisher.class);
 
-    /** The time until a status that could not be written is tried again; then less and less often. */
-    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
-
-    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(60);
-    private static final int MOST_DOUBLINGS = 4;
-
-    private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
     private final StatusApply<ElasticCluster, ElasticClusterStatus> statuses;
     private final EventReport events;
-    private final Map<ResourceID, Integer> refusals = new ConcurrentHashMap<>();
 
     public StatusPublisher(KubernetesClient client) {
         this.statuses = new StatusApply<>(client, ElasticCluster::new);
@@ -42,14 +27,15 @@ public final class StatusPublisher {
     }
 
     /** Reports the result. Returns the time after which there is more to report although nothing changes. */
-    public Optional<Duration> publish(ElasticCluster cluster, ReconcileResult report, Context<ElasticCluster> context) {
+    public Optional<Duration> publish(
+            ElasticCluster cluster, ReconcileResult report, StatusPace pace, Context<ElasticCluster> context) {
         ElasticClusterStatus status = StatusReport.of(report);
         Optional<ElasticClusterStatus> written = Optional.ofNullable(cluster.getStatus());
-        return switch (gate.decide(ResourceID.fromResource(cluster), written, status, report.now())) {
+        return switch (pace.decide(cluster, status, report.now())) {
             case StatusGate.Decision.Same() -> Optional.empty();
             case StatusGate.Decision.Later(var after) -> Optional.of(after);
             case StatusGate.Decision.Write() -> {
-                Optional<Duration> again = write(cluster, status, context);
+                Optional<Duration> again = write(cluster, status, pace, context);
                 if (again.isEmpty()) {
                     events.write(cluster, written, status, report.now());
                 }
@@ -58,58 +44,21 @@ public final class StatusPublisher {
         };
     }
 
-    /** The part of a status whose changes are written at once, and cause events. */
-    public static List<?> significant(ElasticClusterStatus status) {
-        return Arrays.asList(
-                status.observedGeneration(),
-                status.health(),
-                status.clusterUUID(),
-                status.bootstrap(),
-                status.autoscaling().stream()
-                        .map(pool -> Arrays.<Object>asList(pool.pool(), pool.replicas(), pool.storage()))
-                        .toList(),
-                status.conditions().stream().map(StatusPublisher::significantOf).toList());
-    }
-
-    /** Every new pod is pending for a moment, so the beginning and the end of that wait are small changes. */
-    private static List<String> significantOf(Condition condition) {
-        if (ConditionReason.PodsPending.isOf(condition) || ConditionReason.NoActionNeeded.isOf(condition)) {
-            return Arrays.asList(condition.getType(), condition.getStatus());
-        }
-        boolean isStalled = ConditionType.Stalled.name().equals(condition.getType());
-        return Arrays.asList(
-                condition.getType(),
-                condition.getStatus(),
-                condition.getReason(),
-                isStalled ? condition.getMessage() : null);
-    }
-
-    public void forget(ResourceID id) {
-        gate.forget(id);
-        refusals.remove(id);
-    }
-
     private Optional<Duration> write(
-            ElasticCluster cluster, ElasticClusterStatus status, Context<ElasticCluster> context) {
+            ElasticCluster cluster, ElasticClusterStatus status, StatusPace pace, Context<ElasticCluster> context) {
         ResourceID id = ResourceID.fromResource(cluster);
         try {
             statuses.write(cluster, status, context);
-            refusals.remove(id);
+            pace.written();
             return Optional.empty();
         } catch (KubernetesClientException e) {
             // If the resource was deleted or changed in the meantime, this is no error: the reconcile of the new
             // version reports its own result.
             if (ApiErrors.isOutdated(e)) {
-                return Optional.of(FIRST_RETRY_DELAY);
+                return Optional.of(StatusPace.FIRST_RETRY_DELAY);
             }
             LOG.warn("status of {} could not be written: {}", id, e.getMessage());
-            return Optional.of(pause(refusals.merge(id, 1, Integer::sum)));
+            return Optional.of(pace.refused());
         }
-    }
-
-    /** The pause after this number of failures in a row. */
-    static Duration pause(int refusals) {
-        Duration doubled = FIRST_RETRY_DELAY.multipliedBy(1L << Math.min(refusals - 1, MOST_DOUBLINGS));
-        return doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
     }
 }

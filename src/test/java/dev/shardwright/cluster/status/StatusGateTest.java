@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** When a status is written, and what becomes an event. */
 class StatusGateTest {
     private static final ResourceID ID = new ResourceID("es", "ns");
-    private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
+    private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPace::significant);
 
     @Test
     void firstStatusIsWritten() {

@@ -1,7 +1,7 @@
 package dev.shardwright.simulation.operator;
 
+import dev.shardwright.cluster.ReconcileSteps;
 import dev.shardwright.cluster.Reconciliation;
-import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Planner;
 import java.util.Set;
@@ -13,11 +13,9 @@ public interface ReconciliationFactory {
 
     /** A reconcile with these rules turned off. */
     static ReconciliationFactory without(Set<NodeRule> rules) {
-        return (credentialsSource, executor) -> new Reconciliation(
-                credentialsSource,
-                executor,
-                (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, rules));
+        return steps -> new Reconciliation(
+                steps, (cluster, seen, known, now) -> Planner.plan(cluster, seen, known, now, rules));
     }
 
-    Reconciliation make(Reconciliation.CredentialsSource credentialsSource, PlanExecutor executor);
+    Reconciliation make(ReconcileSteps steps);
 }

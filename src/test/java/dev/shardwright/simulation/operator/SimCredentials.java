@@ -2,22 +2,42 @@ package dev.shardwright.simulation.operator;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.EffectiveSpec;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.ObjectCache;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Fixed credentials. Generating keys would take longer than the rest of the simulation. */
+/** The credentials of a story. Most have fixed ones: generating keys takes longer than the rest of the simulation. */
 final class SimCredentials {
     private SimCredentials() {}
+
+    /** The real credentials of a cluster without user Secrets, repositories and Kibanas. */
+    static Credentials generated(
+            EffectiveSpec.Draft spec, CredentialsManager manager, ObjectCache caches, Observation seen, Instant now) {
+        return manager.reconcile(
+                spec.cluster(),
+                secret -> caches.get(Secret.class, SimResource.NAMESPACE, secret),
+                secret -> Optional.empty(),
+                RepositoryNeeds.NONE,
+                List.of(),
+                seen.versions(),
+                Optional.empty(),
+                false,
+                now);
+    }
 
     /** The same credentials, with the problem that the Secret of the user's certificate is missing. */
     static Credentials flawed(Credentials c) {

@@ -3,11 +3,13 @@ package dev.shardwright.simulation.operator;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.cluster.DiskPollPolicy;
+import dev.shardwright.cluster.ClusterState;
+import dev.shardwright.cluster.EffectiveSpec;
+import dev.shardwright.cluster.ReconcileSteps;
 import dev.shardwright.cluster.Reconciliation;
-import dev.shardwright.cluster.RequeuePolicy;
 import dev.shardwright.cluster.actions.ClaimCheck;
 import dev.shardwright.cluster.actions.KubernetesActions;
+import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
@@ -15,8 +17,9 @@ import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.status.ReconcileResult;
-import dev.shardwright.cluster.status.StatusPublisher;
+import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.cluster.status.StatusReport;
 import dev.shardwright.kubernetes.Applier;
 import dev.shardwright.kubernetes.Names;
@@ -43,13 +46,11 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The operator's process around the real reconcile: caches, monitor, status, and the state that a crash loses. */
 public final class SimOperator {
@@ -65,8 +66,6 @@ public final class SimOperator {
             PodDisruptionBudget.class,
             NetworkPolicy.class);
 
-    private static final ResourceID ID = new ResourceID(SimResource.NAME, SimResource.NAMESPACE);
-
     private final VirtualClock clock;
     private final SeededRandom random;
     private final Trace trace;
@@ -81,20 +80,18 @@ public final class SimOperator {
     private Optional<OperatorProcess> process = Optional.empty();
     private int lag = 200;
     private int hanging;
+    private boolean generatesKeys;
     private int reconciles;
     private int statusWrites;
 
     /** The in-memory state of one process. */
-    private final class OperatorProcess {
+    private final class OperatorProcess implements Reconciliation.Reporting {
         private final Informers informers =
                 new Informers(clock, random.split(), store, KINDS, () -> SimOperator.this.wake());
         private final SimMonitor monitor =
                 new SimMonitor(clock, random.split(), trace, elasticsearch, interruptions, SimOperator.this);
-        private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPublisher::significant);
-        private final DiskPollPolicy readings = new DiskPollPolicy();
-        private final RequeuePolicy pace = new RequeuePolicy();
-        private final Credentials credentials = SimCredentials.of(resource.live(), informers);
-        private final Observer observer;
+        private final ClusterState state = ClusterState.empty(resource.live());
+        private final Credentials fixed = SimCredentials.of(resource.live(), informers);
         private final Reconciliation reconcile;
         private ElasticCluster seen = resource.live();
         private final long started = clock.now();
@@ -110,17 +107,44 @@ public final class SimOperator {
                     new ClaimCheck(kubernetes, informers),
                     monitor,
                     ElasticClusterSpec.REGISTRY);
-            observer =
-                    new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations);
-            reconcile = factory.make(this::keep, executor);
+            reconcile = factory.make(new ReconcileSteps(
+                    clock,
+                    new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations),
+                    new LabelRepair(new UnlabelledObjects(store, kubernetes), informers),
+                    cluster -> List.of(),
+                    this::credentials,
+                    executor,
+                    (cluster, result, mode) -> {
+                        listener.accept(result);
+                        watch(this, result, mode);
+                        return Optional.empty();
+                    }));
             informers.lag(lag);
             monitor.hang(hanging);
         }
 
-        private Credentials keep(ElasticCluster cluster, Observation observed, Instant now) {
-            return cluster.getSpec().http().tls().secretName() == null
-                    ? credentials
-                    : SimCredentials.flawed(credentials);
+        /** No story deletes the resource. */
+        @Override
+        public boolean isGone() {
+            return false;
+        }
+
+        @Override
+        public Optional<Duration> publish(ReconcileResult result, StatusPace pace) {
+            ElasticClusterStatus status = StatusReport.of(result);
+            return switch (pace.decide(result.cluster(), status, result.now())) {
+                case StatusGate.Decision.Same() -> Optional.empty();
+                case StatusGate.Decision.Later(var after) -> Optional.of(after);
+                case StatusGate.Decision.Write() -> write(this, status);
+            };
+        }
+
+        private Credentials credentials(
+                EffectiveSpec.Draft spec, CredentialsManager manager, Observation observed, Instant now) {
+            if (generatesKeys) {
+                return SimCredentials.generated(spec, manager, informers, observed, now);
+            }
+            return spec.cluster().getSpec().http().tls().secretName() == null ? fixed : SimCredentials.flawed(fixed);
         }
     }
 
@@ -154,6 +178,11 @@ public final class SimOperator {
                 wake();
             }
         });
+    }
+
+    /** From now on, the operator generates real keys and passwords. That is too slow for thousands of stories. */
+    public void generateKeys() {
+        generatesKeys = true;
     }
 
     /** Starts a process. It has only the state from the API server. */
@@ -233,16 +262,8 @@ public final class SimOperator {
     private void reconcile(OperatorProcess l) {
         l.due = false;
         reconciles++;
-        ReconcileResult result = run(l);
-        listener.accept(result);
-        Optional<Duration> reading = l.readings.until(ID, result);
-        watch(l, result, reading.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode());
-        report(l, result, reading.filter(Duration::isPositive));
-    }
-
-    private ReconcileResult run(OperatorProcess l) {
         try {
-            return l.reconcile.run(l.seen, l.observer.observe(l.seen), clock.instant());
+            l.reconcile.run(l.seen, l.state, l).ifPresent(delay -> later(l, delay));
         } catch (Violation e) {
             throw e;
         } catch (RuntimeException e) {
@@ -263,28 +284,8 @@ public final class SimOperator {
         }
     }
 
-    private void report(OperatorProcess l, ReconcileResult report, Optional<Duration> reading) {
-        if (report.isTooEarly()) {
-            return;
-        }
-        ElasticClusterStatus status = StatusReport.of(report);
-        Optional<ElasticClusterStatus> written =
-                Optional.ofNullable(report.cluster().getStatus());
-        Optional<Duration> again = Stream.concat(l.pace.after(ID, report).stream(), reading.stream())
-                .min(Duration::compareTo);
-        switch (l.gate.decide(ID, written, status, report.now())) {
-            case StatusGate.Decision.Same() -> again.ifPresent(d -> later(l, d));
-            case StatusGate.Decision.Later(var after) ->
-                later(l, again.filter(a -> a.compareTo(after) < 0).orElse(after));
-            case StatusGate.Decision.Write() -> {
-                again.ifPresent(d -> later(l, d));
-                write(l, status);
-            }
-        }
-    }
-
-    /** A failed status write is a reconcile error: the framework requeues the resource. */
-    private void write(OperatorProcess l, ElasticClusterStatus status) {
+    /** Returns the time until a failed write is repeated. */
+    private Optional<Duration> write(OperatorProcess l, ElasticClusterStatus status) {
         try {
             interruptions.before("status");
             resource.report(status);
@@ -294,8 +295,9 @@ public final class SimOperator {
                 trace.log("operator", "status: ", SimResource.summary(status));
             }
             interruptions.after("status");
+            return Optional.empty();
         } catch (KubernetesClientException e) {
-            later(l, Duration.ofSeconds(1));
+            return Optional.of(Duration.ofSeconds(1));
         }
     }
 

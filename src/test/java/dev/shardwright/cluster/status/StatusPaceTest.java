@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class StatusPublisherTest {
+class StatusPaceTest {
     @Test
     void aRefusedStatusIsTriedLessAndLessOften() {
-        assertThat(IntStream.rangeClosed(1, 6).mapToObj(StatusPublisher::pause).map(Duration::toSeconds))
+        assertThat(IntStream.rangeClosed(1, 6).mapToObj(StatusPace::pause).map(Duration::toSeconds))
                 .containsExactly(5L, 10L, 20L, 40L, 60L, 60L);
-        assertThat(StatusPublisher.pause(Integer.MAX_VALUE)).isEqualTo(Duration.ofSeconds(60));
+        assertThat(StatusPace.pause(Integer.MAX_VALUE)).isEqualTo(Duration.ofSeconds(60));
     }
 }

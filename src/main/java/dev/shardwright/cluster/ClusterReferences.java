@@ -1,0 +1,54 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.security.RepositoryKeys;
+import dev.shardwright.kubernetes.KibanaNames;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The resources of other kinds that name a cluster, and that change its pods or its credentials. */
+final class ClusterReferences {
+    private final ClusterResources<SnapshotRepository> repositories;
+    private final ClusterResources<Kibana> kibanas;
+    private final ClusterResources<IndexLifecycle> lifecycles;
+
+    /** Creates the caches; the framework starts them. */
+    ClusterReferences(EventSourceContext<ElasticCluster> context) {
+        repositories = new ClusterResources<>(SnapshotRepository.class, context);
+        kibanas = new ClusterResources<>(Kibana.class, context);
+        lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
+    }
+
+    List<EventSource<?, ElasticCluster>> sources() {
+        return List.of(repositories.source(), kibanas.source(), lifecycles.source());
+    }
+
+    /** By priority. */
+    List<SnapshotRepository> repositories(ElasticCluster cluster) {
+        return ClusterResources.ranked(repositories.of(cluster));
+    }
+
+    List<Kibana> kibanas(ElasticCluster cluster) {
+        return kibanas.of(cluster);
+    }
+
+    boolean hasLifecycles(ElasticCluster cluster) {
+        return !lifecycles.of(cluster).isEmpty();
+    }
+
+    /** The Secrets of its repositories and Kibanas. */
+    Set<String> secrets(ElasticCluster cluster) {
+        return Stream.concat(
+                        repositories(cluster).stream().flatMap(r -> RepositoryKeys.secretName(r).stream()),
+                        kibanas(cluster).stream()
+                                .map(k -> KibanaNames.user(k.getMetadata().getName())))
+                .collect(Collectors.toSet());
+    }
+}

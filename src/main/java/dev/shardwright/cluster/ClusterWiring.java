@@ -1,0 +1,139 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.actions.ClaimCheck;
+import dev.shardwright.cluster.actions.ClientPodShell;
+import dev.shardwright.cluster.actions.KubernetesActions;
+import dev.shardwright.cluster.actions.LabelRepair;
+import dev.shardwright.cluster.actions.PlanExecutor;
+import dev.shardwright.cluster.actions.SecureSettingsLoader;
+import dev.shardwright.cluster.observation.CertificateWatch;
+import dev.shardwright.cluster.observation.ChildCaches;
+import dev.shardwright.cluster.observation.CreationFailures;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor;
+import dev.shardwright.cluster.observation.ExternalState;
+import dev.shardwright.cluster.observation.KubernetesNodes;
+import dev.shardwright.cluster.observation.ObjectEvents;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.Observer;
+import dev.shardwright.cluster.observation.PendingDeletions;
+import dev.shardwright.cluster.observation.UpgradeWatch;
+import dev.shardwright.cluster.observation.UserSecrets;
+import dev.shardwright.cluster.observation.VolumeHostWatch;
+import dev.shardwright.cluster.observation.WatchedExternalState;
+import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.kubernetes.Applier;
+import dev.shardwright.kubernetes.BackgroundReads;
+import dev.shardwright.kubernetes.ClientKubernetesApi;
+import dev.shardwright.kubernetes.KubernetesApi;
+import dev.shardwright.kubernetes.OperatorSettings;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Connects the {@link Reconciliation} to the caches, the API server and Elasticsearch, and owns the watches for it. */
+final class ClusterWiring implements AutoCloseable {
+    private final List<EventSource<?, ElasticCluster>> sources = new ArrayList<>();
+    private final UserSecrets userSecrets;
+    private final KubernetesNodes kubernetesNodes;
+    private final VolumeHostWatch volumeHosts;
+    private final ClusterWatches watches;
+    private final Applier applier;
+    private final Reconciliation reconciliation;
+
+    /** @param changed requests a reconcile of a cluster */
+    ClusterWiring(
+            EventSourceContext<ElasticCluster> context,
+            KubernetesClient client,
+            InstantSource clock,
+            OperatorSettings settings,
+            ElasticsearchMonitor monitor,
+            ClusterDirectory directory,
+            Consumer<ResourceID> changed) {
+        ChildCaches caches = new ChildCaches(context);
+        ClusterReferences references = new ClusterReferences(context);
+        CreationFailures creationFailures = new CreationFailures(context, caches);
+        ObjectEvents events = new ObjectEvents(context, caches);
+        sources.addAll(caches.sources());
+        sources.add(creationFailures.source());
+        sources.addAll(events.sources());
+        sources.addAll(references.sources());
+
+        userSecrets = new UserSecrets(client, references::secrets, changed);
+        kubernetesNodes = new KubernetesNodes(client, settings.zoneKeys(), clock, changed);
+        volumeHosts = new VolumeHostWatch(client, clock, BackgroundReads.threads("volume-hosts"), changed);
+        CertificateWatch certificates =
+                new CertificateWatch(clock, BackgroundReads.threads("certificate-watch"), changed);
+        UpgradeWatch upgrades = new UpgradeWatch(clock, BackgroundReads.threads("upgrade-watch"), changed);
+        ExternalState externalState = new WatchedExternalState(
+                creationFailures, events, userSecrets, kubernetesNodes, volumeHosts, monitor, upgrades);
+
+        KubernetesApi api = new ClientKubernetesApi(client);
+        Optional<SecureSettingsLoader> loader = settings.reloadSecureSettings()
+                ? Optional.of(new SecureSettingsLoader(
+                        new ClientPodShell(client), api, BackgroundReads.threads("secure-settings"), clock))
+                : Optional.empty();
+        watches = new ClusterWatches(monitor, certificates, upgrades, loader, caches, directory);
+        applier = new Applier(api, caches);
+        PendingDeletions deletions = new PendingDeletions();
+        PlanExecutor executor = new PlanExecutor(
+                applier,
+                new KubernetesActions(api, caches, deletions),
+                new ClaimCheck(api, caches),
+                monitor,
+                settings.containerRegistry());
+        ReconcileSteps steps = new ReconcileSteps(
+                clock,
+                new Observer(caches, externalState, deletions),
+                new LabelRepair(api, caches),
+                references::repositories,
+                new ClusterCredentials(caches, references, certificates, directory, settings.reloadSecureSettings()),
+                executor,
+                watches);
+        reconciliation = new Reconciliation(steps, this::plan);
+    }
+
+    /** The caches; the framework starts them. */
+    List<EventSource<?, ElasticCluster>> sources() {
+        return List.copyOf(sources);
+    }
+
+    Reconciliation reconciliation() {
+        return reconciliation;
+    }
+
+    private Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now) {
+        List<Problem> problems = new ArrayList<>(known);
+        kubernetesNodes
+                .refusal(cluster)
+                .map(message -> new Problem(ConditionReason.NotAllowed, message))
+                .ifPresent(problems::add);
+        return Planner.plan(cluster, seen, problems, now, Set.of());
+    }
+
+    /** Stops the watches and polls for a cluster, and releases what is cached about its objects. */
+    void release(ResourceID id) {
+        watches.stop(id);
+        userSecrets.forget(id);
+        kubernetesNodes.forget(id);
+        volumeHosts.forget(id);
+        applier.forget(id);
+    }
+
+    @Override
+    public void close() {
+        userSecrets.close();
+        kubernetesNodes.close();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.QuantityNotation;
+import io.fabric8.kubernetes.api.model.Service;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster that the operator makes real: the spec of the user, and what the operator adds to it. All additions are made
+ * here, in two stages, because credentials need the sizes, and the digests of pods need the credentials.
+ *
+ * @param cluster the input for the plan, for all objects and for the status
+ */
+public record EffectiveSpec(ElasticCluster cluster) {
+
+    /**
+     * The first stage: the identities that repositories give to pods, and the sizes of autoscaled pools.
+     *
+     * @param repositories those of this cluster
+     */
+    static Draft draft(ElasticCluster asked, List<SnapshotRepository> repositories, Observation found) {
+        NodeIdentities identities = NodeIdentities.of(repositories, IdentitySupport.of(asked, found));
+        return new Draft(AutoscaledSizes.applyTo(identities.addTo(asked), found), identities);
+    }
+
+    /** The part of the effective spec that does not depend on credentials. */
+    public record Draft(ElasticCluster cluster, NodeIdentities identities) {
+
+        /** With the addresses of the load balancer. Only the HTTP certificate gets them. */
+        public ElasticCluster forCertificates(Optional<Service> httpService) {
+            return LoadBalancerNames.addTo(cluster, httpService);
+        }
+
+        /**
+         * The second stage: quantities in the notation of existing revisions, and the AWS region for new revisions.
+         *
+         * @param seen includes the generation of the secure settings
+         */
+        EffectiveSpec complete(Observation seen) {
+            return new EffectiveSpec(identities.withRegion(QuantityNotation.normalize(cluster, seen), seen));
+        }
+    }
+}

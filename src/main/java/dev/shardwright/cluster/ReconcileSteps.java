@@ -1,0 +1,43 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.actions.LabelRepair;
+import dev.shardwright.cluster.actions.PlanExecutor;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.Observer;
+import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.status.ReconcileResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The parts of a {@link Reconciliation} that read or change something outside of it.
+ *
+ * @param repositories gives the SnapshotRepositories of a cluster
+ */
+public record ReconcileSteps(
+        InstantSource clock,
+        Observer observer,
+        LabelRepair labels,
+        Function<ElasticCluster, List<SnapshotRepository>> repositories,
+        CredentialsSource credentials,
+        PlanExecutor executor,
+        Background background) {
+
+    public interface CredentialsSource {
+        /** The desired credentials, based on the existing ones. */
+        Credentials reconcile(EffectiveSpec.Draft spec, CredentialsManager manager, Observation seen, Instant now);
+    }
+
+    public interface Background {
+        /** Updates the work that continues after a reconcile. Returns the time until its result must be read. */
+        Optional<Duration> follow(ElasticCluster cluster, ReconcileResult result, PollMode mode);
+    }
+}

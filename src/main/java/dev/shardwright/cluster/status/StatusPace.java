@@ -1,0 +1,73 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.kubernetes.StatusGate;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides when the status of one cluster is written, and when a failed write is repeated. */
+public final class StatusPace {
+    /** The time until a status that could not be written is tried again; then less and less often. */
+    static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
+
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(60);
+    private static final int MOST_DOUBLINGS = 4;
+
+    private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPace::significant);
+    private int refusalsInARow;
+
+    /** Whether this status replaces that of the cluster now. */
+    public StatusGate.Decision decide(ElasticCluster cluster, ElasticClusterStatus next, Instant now) {
+        return gate.decide(ResourceID.fromResource(cluster), Optional.ofNullable(cluster.getStatus()), next, now);
+    }
+
+    void written() {
+        refusalsInARow = 0;
+    }
+
+    /** Records a failed write. Returns the time until the next one. */
+    Duration refused() {
+        refusalsInARow++;
+        return pause(refusalsInARow);
+    }
+
+    /** The part of a status whose changes are written at once, and cause events. */
+    static List<?> significant(ElasticClusterStatus status) {
+        return Arrays.asList(
+                status.observedGeneration(),
+                status.health(),
+                status.clusterUUID(),
+                status.bootstrap(),
+                status.autoscaling().stream()
+                        .map(pool -> Arrays.<Object>asList(pool.pool(), pool.replicas(), pool.storage()))
+                        .toList(),
+                status.conditions().stream().map(StatusPace::significantOf).toList());
+    }
+
+    /** Every new pod is pending for a moment, so the beginning and the end of that wait are small changes. */
+    private static List<String> significantOf(Condition condition) {
+        if (ConditionReason.PodsPending.isOf(condition) || ConditionReason.NoActionNeeded.isOf(condition)) {
+            return Arrays.asList(condition.getType(), condition.getStatus());
+        }
+        boolean isStalled = ConditionType.Stalled.name().equals(condition.getType());
+        return Arrays.asList(
+                condition.getType(),
+                condition.getStatus(),
+                condition.getReason(),
+                isStalled ? condition.getMessage() : null);
+    }
+
+    /** The pause after this number of failures in a row. */
+    static Duration pause(int refusals) {
+        Duration doubled = FIRST_RETRY_DELAY.multipliedBy(1L << Math.min(refusals - 1, MOST_DOUBLINGS));
+        return doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
+    }
+}
