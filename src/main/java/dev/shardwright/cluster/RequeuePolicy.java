@@ -6,8 +6,6 @@ import dev.shardwright.cluster.plan.SecureSettingsReload;
 import dev.shardwright.cluster.plan.VolumeResize;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import dev.shardwright.kubernetes.ApplyFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -49,7 +49,12 @@ public final class ClusterResolver {
          * @param reason the reason of the condition
          * @param message what is missing, and what to do
          */
-        record Missing(SnapshotReason reason, String message) implements Lookup {}
+        record Missing(SnapshotReason reason, String message) implements Lookup {
+            /** Whether the spec must be corrected, and not an object that it names. */
+            public boolean isInvalidSpec() {
+                return reason == SnapshotReason.InvalidSpec;
+            }
+        }
     }
 
     /** The names of the Secrets that are needed for a cluster: none for an ElasticCluster. */

@@ -3,7 +3,6 @@ package dev.shardwright.kibana;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.cluster.KibanaTrust;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.ClusterResolver.Lookup;
@@ -44,11 +43,11 @@ record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> pro
         return switch (lookup) {
             case Lookup.Found(var endpoint) ->
                 external(lookup, endpoint.target().authentication());
-            case Lookup.Missing(var reason, var message) ->
+            case Lookup.Missing missing ->
                 refused(
                         lookup,
-                        reason == SnapshotReason.InvalidSpec ? KibanaReason.InvalidSpec : KibanaReason.SecretMissing,
-                        message);
+                        missing.isInvalidSpec() ? KibanaReason.InvalidSpec : KibanaReason.SecretMissing,
+                        missing.message());
         };
     }
 

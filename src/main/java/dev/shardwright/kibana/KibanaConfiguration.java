@@ -1,22 +1,8 @@
 package dev.shardwright.kibana;
 
-import dev.shardwright.api.SecretRef;
-import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.api.kibana.KibanaSpec;
-import dev.shardwright.cluster.ClusterResources;
-import dev.shardwright.elasticsearch.ElasticVersion;
-import dev.shardwright.elasticsearch.target.Target;
-import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.resources.Rendering;
-import dev.shardwright.kubernetes.KibanaNames;
-import dev.shardwright.kubernetes.errors.ApiErrors;
-import dev.shardwright.kubernetes.pods.YmlSettings;
-import dev.shardwright.kubernetes.secrets.NamedSecrets;
-import dev.shardwright.kubernetes.secrets.Passwords;
-import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;

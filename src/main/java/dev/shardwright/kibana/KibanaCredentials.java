@@ -1,8 +1,8 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.certificates.CertificateChecks;
-import dev.shardwright.cluster.security.Passwords;
 import dev.shardwright.kibana.plan.KeysRule;
+import dev.shardwright.kubernetes.secrets.Passwords;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -8,29 +8,15 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
 import dev.shardwright.connection.StartupGracePeriod;
-import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.kubernetes.apply.Applier;
-import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
-import dev.shardwright.kubernetes.apply.KubernetesApi;
-import dev.shardwright.kubernetes.cache.LabelledObjects;
+import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.reconcile.ChangeSignal;
+import dev.shardwright.kubernetes.reconcile.ReconcileLock;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.ErrorReporter;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
-import dev.shardwright.kubernetes.ChangeSignal;
-import dev.shardwright.kubernetes.Conditions;
-import dev.shardwright.kubernetes.ErrorReporter;
-import dev.shardwright.kubernetes.EventWriter;
-import dev.shardwright.kubernetes.NamedSecrets;
-import dev.shardwright.kubernetes.ReconcileLock;
-import dev.shardwright.kubernetes.StatusApply;
-import dev.shardwright.kubernetes.TrimmedItemStore;
-import dev.shardwright.snapshot.clusters.ClusterResolver;
-import dev.shardwright.snapshot.clusters.DeletedClusters;
-import dev.shardwright.snapshot.reconcile.StartupGracePeriod;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -51,7 +37,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Reconciles a Kibana: observe, plan, act, report. */
 @ControllerConfiguration(
@@ -81,16 +66,12 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
      * Creates the reconciler.
      *
      * @param directory the ElasticClusters that this operator manages
-     * @param registry the registry of the official images, if it is not the public one
      */
     public KibanaReconciler(
-            KubernetesClient client,
-            InstantSource clock,
-            ClusterDirectory directory,
-            @ConfigProperty(name = "shardwright.container-registry") String registry) {
+            KubernetesClient client, InstantSource clock, ClusterDirectory directory, OperatorSettings settings) {
         this.clock = clock;
         this.directory = directory;
-        this.registry = registry.replaceAll("/+$", "");
+        this.registry = settings.containerRegistry();
         this.secrets = new NamedSecrets(client, signal::changed);
         this.poll = new ClusterPoll(clock, signal::changed);
         this.observer = new KibanaObserver(

@@ -1,11 +1,11 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.cluster.security.KibanaLogins;
-import dev.shardwright.cluster.security.Passwords;
-import dev.shardwright.cluster.security.SecretData;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.LoginRule;
 import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.secrets.Passwords;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Map;
 import java.util.Optional;

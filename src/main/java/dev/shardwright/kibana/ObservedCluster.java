@@ -1,15 +1,15 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.elasticsearch.Reply;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
-import dev.shardwright.kubernetes.ElasticVersion;
-import dev.shardwright.snapshot.clusters.ErrorText;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,8 @@
 package dev.shardwright.operator;
 
 import dev.shardwright.connection.ConnectionPool;
-import dev.shardwright.kubernetes.reconcile.RunningReconciles;
 import dev.shardwright.kubernetes.OperatorSettings;
-import dev.shardwright.kubernetes.RunningReconciles;
-import dev.shardwright.snapshot.clusters.ConnectionPool;
+import dev.shardwright.kubernetes.reconcile.RunningReconciles;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

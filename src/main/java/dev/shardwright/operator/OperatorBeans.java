@@ -1,11 +1,9 @@
 package dev.shardwright.operator;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.json.ClientJson;
 import dev.shardwright.kubernetes.reconcile.RunningReconciles;
-import dev.shardwright.kubernetes.ClientJson;
-import dev.shardwright.kubernetes.OperatorSettings;
-import dev.shardwright.kubernetes.RunningReconciles;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;

@@ -218,7 +218,7 @@ class ManifestsTest {
         assertThat(policy.getSpec().getPodSelector().getMatchLabels()).isEqualTo(Labels.selector("search"));
     }
 
-    /** The commands of docs/security.md. */
+    /** The commands of docs/installation.md. */
     @Test
     void anOperatorOfOneNamespaceDeletesClaimsOnlyThere() {
         String own = server.newNamespace();

@@ -48,6 +48,9 @@ import java.util.stream.Stream;
 final class RunningOperator implements AutoCloseable {
     private static final Set<String> ZONE_KEYS = Set.of("topology.kubernetes.io/zone");
 
+    private static final OperatorSettings SETTINGS =
+            new OperatorSettings("default", "shardwright", false, ElasticClusterSpec.REGISTRY, ZONE_KEYS);
+
     private final Map<String, Integer> finishedReconciles = new ConcurrentHashMap<>(); // by kind
     private final Map<String, Integer> reconciles = new ConcurrentHashMap<>(); // by kind and name
     private final List<String> brokenInformers = new CopyOnWriteArrayList<>();
@@ -86,17 +89,13 @@ final class RunningOperator implements AutoCloseable {
         };
         ClusterDirectory clusters = new ClusterDirectory();
         connections = new ConnectionPool(clock);
-        reconciler = new ElasticClusterReconciler(
-                client,
-                clock,
-                clusters,
-                new OperatorSettings("default", "shardwright", false, ElasticClusterSpec.REGISTRY, ZONE_KEYS));
+        reconciler = new ElasticClusterReconciler(client, clock, clusters, SETTINGS);
         repositories = new SnapshotRepositoryReconciler(client, clock, clusters, connections);
         snapshots = new SnapshotReconciler(client, clock, clusters, connections);
         restores = new RestoreReconciler(client, clock, clusters, connections);
         schedules = new SnapshotScheduleReconciler(client, clock, clusters, connections);
         migrations = new MigrationReconciler(client, clock, clusters, connections);
-        kibanas = new KibanaReconciler(client, clock, clusters, ElasticClusterSpec.REGISTRY);
+        kibanas = new KibanaReconciler(client, clock, clusters, SETTINGS);
         lifecycles = new IndexLifecycleReconciler(client, clock, clusters, connections);
         operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)

@@ -188,7 +188,10 @@ class ArchitectureTest {
             .resideInAPackage("dev.shardwright.kibana..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("dev.shardwright.snapshot..");
+            .resideInAPackage("dev.shardwright.snapshot..")
+            .orShould()
+            .dependOnClassesThat()
+            .haveSimpleName("SnapshotReason");
 
     /** Other code uses the interfaces, such as ElasticsearchApi and DataApi, which tests replace. */
     @ArchTest

@@ -11,8 +11,6 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.answer.FailureKind;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import dev.shardwright.elasticsearch.FailureKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.elasticsearch.cluster.Shutdowns.Entry;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import dev.shardwright.elasticsearch.Shutdowns.Entry;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

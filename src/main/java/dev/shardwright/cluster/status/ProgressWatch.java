@@ -4,7 +4,6 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Each guarantee in docs/guarantees.md links to the tests that show it. */
-class GuaranteesTest {
+class GuaranteeLinksTest {
     private static final Path PAGE = Path.of("docs", "guarantees.md");
     private static final String HEADER = "| guarantee | rules and reasons | tests on real pods | tests without pods |";
     private static final Pattern LINK = Pattern.compile("\\[\\w+]\\(([^)]+)\\)");
@@ -45,7 +45,7 @@ class GuaranteesTest {
     void linkToAnythingButATestOfItsColumnIsFound() throws IOException {
         String missing = "../src/test/java/MissingTest.java";
         String helper = "../src/e2e/java/dev/shardwright/e2e/harness/EndToEnd.java";
-        String withoutPods = "../src/test/java/dev/shardwright/architecture/GuaranteesTest.java";
+        String withoutPods = "../src/test/java/dev/shardwright/architecture/GuaranteeLinksTest.java";
 
         assertThat(problems("| Nothing is lost. | | [A](%s), [B](%s) | [C](%s), [D](%s) |"
                         .formatted(helper, withoutPods, missing, withoutPods)))
