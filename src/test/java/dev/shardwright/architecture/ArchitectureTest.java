@@ -31,12 +31,18 @@ class ArchitectureTest {
     private static final String DECISIONS_OF_WORKFLOWS =
             "dev[.]shardwright[.](snapshot|lifecycle)[.].*(Plan|Rule|Report|PreflightCheck)([$].*)?";
 
+    /** They use both kibana.plan and kibana.resources, so they can be in neither. */
+    private static final String DECISIONS_OF_KIBANA =
+            "dev[.]shardwright[.]kibana[.](KibanaPlan|ConfigurationRule|KibanaConfiguration|KibanaObservation"
+                    + "|KibanaView|ObservedCluster|UpgradeSnapshot|KibanaReport|Intervals)([$].*)?";
+
     private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
                     "dev.shardwright..plan..",
                     "dev.shardwright..resources..",
                     "dev.shardwright.capacity..",
                     "dev.shardwright.cluster.autoscaling..")
-            .or(nameMatching(DECISIONS_OF_WORKFLOWS));
+            .or(nameMatching(DECISIONS_OF_WORKFLOWS))
+            .or(nameMatching(DECISIONS_OF_KIBANA));
 
     @ArchTest
     static final ArchRule pureCodeUsesNoClient = noClasses()
