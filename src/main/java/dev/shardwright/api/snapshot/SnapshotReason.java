@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The reasons of the conditions and events of all kinds except ElasticClusters, with their help texts. The tables in
+ * The reasons of the conditions and events of backups, restores, migrations and connections, with their help texts. The tables in
  * docs/reasons.md are generated from them, and some messages of conditions contain them.
  */
 public enum SnapshotReason implements Reason {
