@@ -144,6 +144,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The options of the commands. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <!-- What a cron expression means. -->
     <dependency>
       <groupId>com.cronutils</groupId>

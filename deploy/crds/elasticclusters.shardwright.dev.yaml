@@ -53,9 +53,68 @@ spec:
                   description: Additional users and roles. The password of the built-in
                     user elastic is in the Secret <cluster>-elastic-user.
                   properties:
+                    elasticUser:
+                      description: "Your own Secret with the password of the user\
+                        \ elastic, in the key password. Default: the operator generates\
+                        \ one."
+                      properties:
+                        secretName:
+                          description: Name of a Secret in the namespace of the cluster.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                        - secretName
+                      type: object
+                    grants:
+                      description: "Other namespaces whose ElasticUsers may use this\
+                        \ cluster, and the roles that they may have."
+                      items:
+                        properties:
+                          namespace:
+                            description: The namespace.
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          roles:
+                            description: The roles that its ElasticUsers may have.
+                            items:
+                              type: string
+                              maxLength: 255
+                            maxItems: 100
+                            minItems: 1
+                            type: array
+                        required:
+                          - namespace
+                          - roles
+                        type: object
+                      maxItems: 500
+                      type: array
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - namespace
                     roles:
                       description: "Secrets with role definitions: the key roles.yml,\
                         \ in the format of Elasticsearch's roles.yml."
+                      items:
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the namespace of the
+                              cluster.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                          - secretName
+                        type: object
+                      maxItems: 100
+                      type: array
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - secretName
+                    userFiles:
+                      description: "Secrets with files of the file realm: the keys\
+                        \ users (names and password hashes) and users_roles."
                       items:
                         properties:
                           secretName:
@@ -96,6 +155,13 @@ spec:
                   description: The certificate authorities that the operator creates
                     for the cluster.
                   properties:
+                    authoritySecretName:
+                      description: "Secret with your own certificate authority (tls.crt\
+                        \ and tls.key), which issues the certificates of the nodes.\
+                        \ Default: the operator creates authorities."
+                      maxLength: 253
+                      minLength: 1
+                      type: string
                     rotationTrigger:
                       description: "Change this to any new text to replace both certificate\
                         \ authorities (transport and HTTP). All nodes trust the new\
@@ -105,6 +171,12 @@ spec:
                       maxLength: 100
                       type: string
                   type: object
+                clusterName:
+                  description: "The setting cluster.name. Default: the name of this\
+                    \ resource. It cannot change."
+                  maxLength: 253
+                  minLength: 1
+                  type: string
                 config:
                   description: "Settings in elasticsearch.yml for all pools, flat\
                     \ or nested. Settings that the operator sets itself (cluster.name,\
@@ -129,6 +201,28 @@ spec:
                           description: "Annotations of the Service, for example those\
                             \ a load balancer controller reads."
                           type: object
+                        loadBalancerClass:
+                          description: "For the type LoadBalancer: the class of the\
+                            \ load balancer."
+                          maxLength: 317
+                          minLength: 1
+                          type: string
+                        loadBalancerSourceRanges:
+                          description: "For the type LoadBalancer: the addresses that\
+                            \ may connect, for example 10.0.0.0/8. Default: all."
+                          items:
+                            type: string
+                          maxItems: 100
+                          type: array
+                        pools:
+                          description: "The pools whose nodes get requests. Default:\
+                            \ all."
+                          items:
+                            type: string
+                            maxLength: 63
+                          maxItems: 30
+                          type: array
+                          x-kubernetes-list-type: set
                         type:
                           default: ClusterIP
                           description: "ClusterIP (default), NodePort or LoadBalancer."
@@ -142,6 +236,41 @@ spec:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."
                       properties:
+                        clientAuthentication:
+                          description: "None (default), Optional or Required: whether\
+                            \ clients must have a certificate."
+                          enum:
+                            - None
+                            - Optional
+                            - Required
+                          type: string
+                        clientCAs:
+                          description: The certificate authorities of the certificates
+                            of clients.
+                          items:
+                            properties:
+                              configMapName:
+                                description: Name of a ConfigMap in this namespace.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              key:
+                                description: "The key with one or more certificates\
+                                  \ in PEM format. Default: ca.crt."
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              secretName:
+                                description: Name of a Secret in this namespace.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            type: object
+                            x-kubernetes-validations:
+                              - message: set either configMapName or secretName
+                                rule: has(self.configMapName) != has(self.secretName)
+                          maxItems: 20
+                          type: array
                         disabled:
                           description: "true: plain HTTP, so passwords are sent unencrypted.\
                             \ Default false. It can change only while no node runs,\
@@ -460,6 +589,37 @@ spec:
                         maxItems: 12
                         type: array
                         x-kubernetes-list-type: set
+                      service:
+                        description: "A Service for the HTTP port of the nodes of\
+                          \ this pool. Default: none."
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: Annotations of the Service.
+                            type: object
+                          loadBalancerClass:
+                            description: "For the type LoadBalancer: the class of\
+                              \ the load balancer."
+                            maxLength: 317
+                            minLength: 1
+                            type: string
+                          loadBalancerSourceRanges:
+                            description: "For the type LoadBalancer: the addresses\
+                              \ that may connect, for example 10.0.0.0/8. Default:\
+                              \ all."
+                            items:
+                              type: string
+                            maxItems: 100
+                            type: array
+                          type:
+                            description: "ClusterIP (default), NodePort or LoadBalancer."
+                            enum:
+                              - ClusterIP
+                              - LoadBalancer
+                              - NodePort
+                            type: string
+                        type: object
                       storage:
                         description: The volume of each node.
                         properties:
@@ -496,6 +656,12 @@ spec:
                               \ by hand. It cannot change afterwards; to move to another\
                               \ class, add a pool and remove this one."
                             maxLength: 253
+                            type: string
+                          volumeAttributesClassName:
+                            description: VolumeAttributesClass of the volumes. It
+                              can change.
+                            maxLength: 253
+                            minLength: 1
                             type: string
                         required:
                           - size
@@ -642,6 +808,27 @@ spec:
                     \ keystore, for example s3.client.default.access_key."
                   items:
                     properties:
+                      entries:
+                        description: "The keys to use. Default: all keys of the Secret,\
+                          \ each as the setting of the same name."
+                        items:
+                          properties:
+                            key:
+                              description: A key of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            path:
+                              description: "The name of the setting. Default: the\
+                                \ key."
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                            - key
+                          type: object
+                        maxItems: 100
+                        type: array
                       secretName:
                         description: Name of a Secret in the namespace of the cluster.
                         maxLength: 253
@@ -655,6 +842,66 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - secretName
+                takeover:
+                  description: Set by the command takeover while the nodes of a running
+                    cluster move into this one.
+                  properties:
+                    clusterUUID:
+                      description: The UUID of that cluster. No other cluster is formed
+                        or used.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    podLabels:
+                      additionalProperties:
+                        type: string
+                      description: Labels of its pods. The NetworkPolicy lets them
+                        connect to the transport port.
+                      type: object
+                    seedHosts:
+                      description: Host names at which its master nodes are found.
+                        Empty after a full stop.
+                      items:
+                        type: string
+                        maxLength: 253
+                      maxItems: 20
+                      type: array
+                  required:
+                    - clusterUUID
+                  type: object
+                transport:
+                  description: The port on which nodes talk to each other.
+                  properties:
+                    trustedCAs:
+                      description: "More certificate authorities that the nodes trust\
+                        \ on the transport port, for cross-cluster search or a takeover.\
+                        \ Whoever has a certificate from one of them can join the\
+                        \ cluster and read all data. A change restarts no node."
+                      items:
+                        properties:
+                          configMapName:
+                            description: Name of a ConfigMap in this namespace.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          key:
+                            description: "The key with one or more certificates in\
+                              \ PEM format. Default: ca.crt."
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          secretName:
+                            description: Name of a Secret in this namespace.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                          - message: set either configMapName or secretName
+                            rule: has(self.configMapName) != has(self.secretName)
+                      maxItems: 20
+                      type: array
+                  type: object
                 update:
                   description: How nodes are restarted and replaced.
                   properties:

@@ -155,6 +155,19 @@ spec:
                           description: "Annotations of the Service, for example those\
                             \ a load balancer controller reads."
                           type: object
+                        loadBalancerClass:
+                          description: "For the type LoadBalancer: the class of the\
+                            \ load balancer."
+                          maxLength: 317
+                          minLength: 1
+                          type: string
+                        loadBalancerSourceRanges:
+                          description: "For the type LoadBalancer: the addresses that\
+                            \ may connect, for example 10.0.0.0/8. Default: all."
+                          items:
+                            type: string
+                          maxItems: 100
+                          type: array
                         type:
                           default: ClusterIP
                           description: "ClusterIP (default), NodePort or LoadBalancer."

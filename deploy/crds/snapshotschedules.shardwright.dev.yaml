@@ -182,6 +182,12 @@ spec:
                                 \ one."
                               maxLength: 253
                               type: string
+                            volumeAttributesClassName:
+                              description: VolumeAttributesClass of the volumes. It
+                                can change.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           required:
                             - size
                           type: object

@@ -14,10 +14,26 @@ public record Auth(
         @Size(max = 100)
         @JsonPropertyDescription(
                 "Secrets with role definitions: the key roles.yml, in the format of Elasticsearch's roles.yml.")
-        List<SecretRef> roles) {
+        List<SecretRef> roles,
+
+        @Size(max = 100)
+        @JsonPropertyDescription(
+                "Secrets with files of the file realm: the keys users (names and password hashes) and users_roles.")
+        List<SecretRef> userFiles,
+
+        @JsonPropertyDescription(
+                "Your own Secret with the password of the user elastic, in the key password. Default: the operator generates one.")
+        SecretRef elasticUser,
+
+        @Size(max = 500)
+        @JsonPropertyDescription(
+                "Other namespaces whose ElasticUsers may use this cluster, and the roles that they may have.")
+        List<Grant> grants) {
 
     public Auth {
         users = Copies.of(users);
         roles = Copies.of(roles);
+        userFiles = Copies.of(userFiles);
+        grants = Copies.of(grants);
     }
 }

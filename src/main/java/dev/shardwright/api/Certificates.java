@@ -10,4 +10,9 @@ public record Certificates(
                 "Change this to any new text to replace both certificate authorities (transport and HTTP). All"
                         + " nodes trust the new ones before a certificate from them is used, and trust the old"
                         + " ones until no certificate from them is used. No node restarts.")
-        String rotationTrigger) {}
+        String rotationTrigger,
+
+        @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+                "Secret with your own certificate authority (tls.crt and tls.key), which issues the certificates of the nodes. Default: the operator creates authorities.")
+        String authoritySecretName) {}

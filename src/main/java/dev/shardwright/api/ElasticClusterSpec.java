@@ -91,7 +91,7 @@ public record ElasticClusterSpec(
         @Size(max = 100)
         @JsonPropertyDescription("Secrets whose keys become entries of the Elasticsearch keystore, for example"
                 + " s3.client.default.access_key.")
-        List<SecretRef> secureSettings,
+        List<SecureSettingsRef> secureSettings,
 
         @JsonPropertyDescription("How nodes are restarted and replaced.")
         Update update,
@@ -119,7 +119,17 @@ public record ElasticClusterSpec(
         @JsonPropertyDescription(
                 "Labels and annotations for every object that the operator creates for the cluster: pods, Services,"
                         + " Secrets, volume claims and others. A change restarts no node.")
-        CommonMetadata metadata) {
+        CommonMetadata metadata,
+
+        @Size(min = 1, max = 253)
+        @JsonPropertyDescription("The setting cluster.name. Default: the name of this resource. It cannot change.")
+        String clusterName,
+
+        @JsonPropertyDescription("The port on which nodes talk to each other.")
+        Transport transport,
+
+        @JsonPropertyDescription("Set by the command takeover while the nodes of a running cluster move into this one.")
+        Takeover takeover) {
 
     /** The versions that the operator supports, as a regular expression for CEL. */
     public static final String SUPPORTED_VERSIONS = "^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$";
@@ -132,15 +142,16 @@ public record ElasticClusterSpec(
         placement = placement == null ? new Placement(null, null) : placement;
         kernel = kernel == null ? new Kernel(null) : kernel;
         http = http == null ? new Http(null, null) : http;
-        auth = auth == null ? new Auth(null, null) : auth;
+        auth = auth == null ? new Auth(null, null, null, null, null) : auth;
         secureSettings = Copies.of(secureSettings);
         update = update == null ? new Update(null, null, null, null, null) : update;
         paused = Boolean.TRUE.equals(paused);
         hibernate = Boolean.TRUE.equals(hibernate);
-        certificates = certificates == null ? new Certificates(null) : certificates;
+        certificates = certificates == null ? new Certificates(null, null) : certificates;
         volumeRetention = volumeRetention == null ? VolumeRetention.Retain : volumeRetention;
         networkPolicy = networkPolicy == null ? new NetworkPolicySpec(null) : networkPolicy;
         metadata = metadata == null ? new CommonMetadata(null, null) : metadata;
+        transport = transport == null ? new Transport(null) : transport;
     }
 
     /** The registry of the official images. */

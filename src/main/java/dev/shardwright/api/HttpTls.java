@@ -32,11 +32,29 @@ public record HttpTls(
                 "More host names and IP addresses for the certificate that the operator issues, for example"
                         + " search.example.org. It always has the names of the Services, localhost, and the address of a"
                         + " Service of type LoadBalancer. Nodes load a changed certificate without a restart.")
-        List<String> subjectAltNames) {
+        List<String> subjectAltNames,
+
+        @JsonPropertyDescription("None (default), Optional or Required: whether clients must have a certificate.")
+        ClientAuthentication clientAuthentication,
+
+        @Size(max = 20) @JsonPropertyDescription("The certificate authorities of the certificates of clients.")
+        List<CaRef> clientCAs) {
+
+    /** Whether clients must have a certificate. */
+    public enum ClientAuthentication {
+        None,
+        Optional,
+        Required
+    }
 
     public HttpTls {
         disabled = Boolean.TRUE.equals(disabled);
         subjectAltNames = Copies.of(subjectAltNames);
+        clientCAs = Copies.of(clientCAs);
+    }
+
+    public HttpTls withSubjectAltNames(List<String> names) {
+        return new HttpTls(secretName, disabled, names, clientAuthentication, clientCAs);
     }
 
     public boolean enabled() {

@@ -139,7 +139,10 @@ public record NodePool(
                 + " status.autoscaling; the operator does not change the spec. Before you remove this entry, copy"
                 + " these sizes to replicas and storage.size: without autoscaling, the pool gets the number of"
                 + " nodes in replicas.")
-        Autoscaling autoscaling) {
+        Autoscaling autoscaling,
+
+        @JsonPropertyDescription("A Service for the HTTP port of the nodes of this pool. Default: none.")
+        PoolService service) {
 
     /** For Kubernetes, m means thousandths. With so few digits, that would be less than any heap. */
     private static final Pattern JVM_SIZE = Pattern.compile("[1-9][0-9]{0,6}[mg]");
@@ -154,7 +157,11 @@ public record NodePool(
     public NodePool sized(int nodes, String volume) {
         return NodePoolBuilder.builder(this)
                 .replicas(nodes)
-                .storage(new Storage(volume, storage.storageClassName(), storage.replaceLostVolumeAfter()))
+                .storage(new Storage(
+                        volume,
+                        storage.storageClassName(),
+                        storage.replaceLostVolumeAfter(),
+                        storage.volumeAttributesClassName()))
                 .build();
     }
 

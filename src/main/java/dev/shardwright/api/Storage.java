@@ -36,4 +36,7 @@ public record Storage(
                 "For volumes on the disk of one host. If the Kubernetes node has not existed for this time, for"
                         + " example 10m, and other nodes have all data, the operator deletes the volume claim, and the node starts with"
                         + " a new volume. Default: never. The operator needs an additional permission: deploy/lost-volumes.")
-        String replaceLostVolumeAfter) {}
+        String replaceLostVolumeAfter,
+
+        @Size(min = 1, max = 253) @JsonPropertyDescription("VolumeAttributesClass of the volumes. It can change.")
+        String volumeAttributesClassName) {}

@@ -29,7 +29,7 @@ final class LoadBalancerNames {
         }
         List<String> all = new ArrayList<>(http.tls().subjectAltNames());
         all.addAll(names);
-        HttpTls tls = new HttpTls(http.tls().secretName(), http.tls().disabled(), all);
+        HttpTls tls = http.tls().withSubjectAltNames(all);
         return cluster.withSpec(cluster.getSpec().withHttp(new Http(tls, http.service())));
     }
 

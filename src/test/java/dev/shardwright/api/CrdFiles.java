@@ -94,6 +94,12 @@ final class CrdFiles {
                 .listMap("spec.secureSettings", "secretName")
                 .listMap("spec.auth.users", "secretName")
                 .listMap("spec.auth.roles", "secretName")
+                .listMap("spec.auth.userFiles", "secretName")
+                .listMap("spec.auth.grants", "namespace")
+                .maxItemLength("spec.auth.grants[].roles", LONGEST_NAME)
+                .listSet("spec.http.service.pools")
+                .maxItemLength("spec.http.service.pools", LONGEST_LABEL)
+                .maxItemLength("spec.takeover.seedHosts", LONGEST_HOST)
                 .moreItemValues("spec.update.ignoreRules", aliases(OverridableRule.class))
                 .listMap("status.plan", "node")
                 .listMap("status.autoscaling", "pool")
@@ -175,6 +181,9 @@ final class CrdFiles {
     private static void finishKibana(SchemaEditor schema) {
         finish(schema)
                 .listMap("spec.secureSettings", "secretName")
+                .remove("spec.http.service", "pools")
+                .remove("spec.http.tls", "clientAuthentication")
+                .remove("spec.http.tls", "clientCAs")
                 .describe("spec.secureSettings[].secretName", "Name of a Secret in this namespace.")
                 .describe(
                         "spec.external.credentialsSecretName",

@@ -87,7 +87,16 @@ public final class World {
     /** A data pool that is not in the spec. */
     public static NodePool poolNamed(String name) {
         return new NodePool(
-                name, 1, List.of(NodeRole.DATA), null, null, new Storage("1Gi", null, null), null, null, null);
+                name,
+                1,
+                List.of(NodeRole.DATA),
+                null,
+                null,
+                new Storage("1Gi", null, null, null),
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Adds the StatefulSets of the spec and their revisions. Their controller has observed them. */

@@ -2,7 +2,7 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.SecretRef;
+import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.resources.OwnedSettings;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
@@ -68,7 +68,7 @@ record SecureSettings(
         Map<String, String> sources = new TreeMap<>();
         List<String> missing = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
-        for (SecretRef ref : cluster.getSpec().secureSettings()) {
+        for (SecureSettingsRef ref : cluster.getSpec().secureSettings()) {
             Map<String, String> data =
                     userSecrets.apply(ref.secretName()).map(Secret::getData).orElse(Map.of());
             if (data.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.shardwright.simulation.story;
 
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.ElasticClusterSpecBuilder;
 import dev.shardwright.api.Http;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.NodePool;
@@ -100,7 +101,8 @@ record SpecEditor(ElasticClusterSpec spec) {
     }
 
     ElasticClusterSpec httpCertificate(String secretName) {
-        Http http = new Http(new HttpTls(secretName, null, null), spec.http().service());
+        Http http = new Http(
+                new HttpTls(secretName, null, null, null, null), spec.http().service());
         return with(
                 spec.version(),
                 spec.image(),
@@ -132,7 +134,8 @@ record SpecEditor(ElasticClusterSpec spec) {
                 .storage(new Storage(
                         now + more + "Gi",
                         p.storage().storageClassName(),
-                        p.storage().replaceLostVolumeAfter()))
+                        p.storage().replaceLostVolumeAfter(),
+                        null))
                 .build();
     }
 
@@ -164,24 +167,15 @@ record SpecEditor(ElasticClusterSpec spec) {
             Update update,
             boolean paused,
             boolean hibernate) {
-        return new ElasticClusterSpec(
-                version,
-                image,
-                spec.plugins(),
-                spec.podUser(),
-                pools,
-                config,
-                spec.placement(),
-                spec.kernel(),
-                http,
-                spec.auth(),
-                spec.secureSettings(),
-                update,
-                paused,
-                hibernate,
-                spec.certificates(),
-                spec.volumeRetention(),
-                spec.networkPolicy(),
-                spec.metadata());
+        return ElasticClusterSpecBuilder.builder(spec)
+                .version(version)
+                .image(image)
+                .nodePools(pools)
+                .config(config)
+                .http(http)
+                .update(update)
+                .paused(paused)
+                .hibernate(hibernate)
+                .build();
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.simulation.story;
 
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.ElasticClusterSpecBuilder;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
@@ -40,7 +41,7 @@ public final class Specs {
         return new SpecEditor(spec)
                 .pools(spec.nodePools().stream()
                         .map(p -> NodePoolBuilder.builder(p)
-                                .storage(new Storage(p.storage().size(), null, after))
+                                .storage(new Storage(p.storage().size(), null, after, null))
                                 .build())
                         .toList());
     }
@@ -53,25 +54,12 @@ public final class Specs {
     private static ElasticClusterSpec with(
             Function<SeededRandom, List<NodePool>> pools, SeededRandom random, int zonedPercent) {
         Placement placement = random.percent(zonedPercent) ? new Placement(null, "topology.kubernetes.io/zone") : null;
-        return new ElasticClusterSpec(
-                random.pick(VERSIONS),
-                null,
-                null,
-                null,
-                pools.apply(random),
-                null,
-                placement,
-                null,
-                null,
-                null,
-                null,
-                new Update(random.between(1, 2), random.between(0, 2), null, null, null),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return ElasticClusterSpecBuilder.builder()
+                .version(random.pick(VERSIONS))
+                .nodePools(pools.apply(random))
+                .placement(placement)
+                .update(new Update(random.between(1, 2), random.between(0, 2), null, null, null))
+                .build();
     }
 
     private static List<NodePool> pools(SeededRandom random) {
@@ -96,6 +84,15 @@ public final class Specs {
 
     static NodePool pool(String name, int replicas, List<NodeRole> roles) {
         return new NodePool(
-                name, replicas, roles, null, null, new Storage("1Gi", null, null), Map.of(), Map.of(), null);
+                name,
+                replicas,
+                roles,
+                null,
+                null,
+                new Storage("1Gi", null, null, null),
+                Map.of(),
+                Map.of(),
+                null,
+                null);
     }
 }

@@ -1,0 +1,16 @@
+package dev.shardwright.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+
+/** The port on which nodes talk to each other. */
+public record Transport(
+        @Size(max = 20)
+        @JsonPropertyDescription(
+                "More certificate authorities that the nodes trust on the transport port, for cross-cluster search or a takeover. Whoever has a certificate from one of them can join the cluster and read all data. A change restarts no node.")
+        List<CaRef> trustedCAs) {
+    public Transport {
+        trustedCAs = Copies.of(trustedCAs);
+    }
+}
