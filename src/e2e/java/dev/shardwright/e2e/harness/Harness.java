@@ -95,7 +95,7 @@ final class Harness
                 .getOrComputeIfAbsent(TestEnvironment.class, k -> begin(), TestEnvironment.class);
     }
 
-    /** Deletes old test namespaces only on the local Kubernetes, where no other run can be in progress. */
+    /** Deletes old test namespaces only on the local Kubernetes, where all runs are processes of this machine. */
     private static TestEnvironment begin() {
         TestEnvironment environment = new TestEnvironment();
         if (LocalKubernetes.isTarget()) {

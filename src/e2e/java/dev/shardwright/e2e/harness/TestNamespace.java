@@ -32,6 +32,7 @@ public final class TestNamespace implements AutoCloseable {
     private static final Duration REMOVAL = Duration.ofMinutes(4);
     private static final String FIELD_MANAGER = "e2e";
     private static final String LABEL = "shardwright.dev/e2e";
+    private static final String PROCESS = "shardwright.dev/e2e-process";
 
     private final KubernetesClient client;
     private final String name;
@@ -53,6 +54,7 @@ public final class TestNamespace implements AutoCloseable {
                 .withNewMetadata()
                 .withName(name)
                 .addToLabels(LABEL, "true")
+                .addToAnnotations(PROCESS, Long.toString(ProcessHandle.current().pid()))
                 .endMetadata()
                 .build();
         client.namespaces().resource(object).create();
@@ -65,9 +67,13 @@ public final class TestNamespace implements AutoCloseable {
         create();
     }
 
-    /** Deletes the namespaces that an interrupted run left behind. */
+    /** Deletes the namespaces that an interrupted run left behind. Those of a run that goes on stay. */
     static void sweep(KubernetesClient client) {
         for (Namespace left : client.namespaces().withLabel(LABEL).list().getItems()) {
+            String process = left.getMetadata().getAnnotations().get(PROCESS);
+            if (process != null && ProcessHandle.of(Long.parseLong(process)).isPresent()) {
+                continue;
+            }
             TestNamespace namespace =
                     new TestNamespace(client, left.getMetadata().getName());
             Console.print("left over by an earlier run: namespace " + namespace.name);
