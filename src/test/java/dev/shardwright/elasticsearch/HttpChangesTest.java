@@ -45,7 +45,7 @@ class HttpChangesTest extends OneServerTest {
         List<String> wanted = List.of(
                 "PUT /_cluster/settings?master_timeout=2s&timeout=2s"
                         + " {\"persistent\":{\"cluster.routing.allocation.exclude.shardwright_node\":\"a,b\"}}",
-                "POST /_cluster/voting_config_exclusions?timeout=1s&node_names=m%201 ",
+                "POST /_cluster/voting_config_exclusions?node_names=m%201&timeout=1s ",
                 "DELETE /_cluster/voting_config_exclusions?wait_for_removal=false ",
                 "PUT /_nodes/n%2F1/shutdown"
                         + " {\"allocation_delay\":\"10m\",\"reason\":\"a \\\"new\\\" image\",\"type\":\"restart\"}",

@@ -13,7 +13,7 @@ class HttpMarksTest extends OneDataServerTest {
         assertThat(acceptedValue(api.putMark("restore-a", "text"))).isNotNull();
         assertThat(server.sent())
                 .containsExactly("PUT /_component_template/shardwright-restore-a?master_timeout=20s"
-                        + " {\"template\":{},\"_meta\":{\"shardwright_mark\":\"text\"}}");
+                        + " {\"_meta\":{\"shardwright_mark\":\"text\"},\"template\":{}}");
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 final class IndexCalls {
     private static final String METADATA = "/_cluster/state/metadata";
     private static final String ONE = "?expand_wildcards=none&master_timeout=20s&timeout=20s";
-    private static final String SETTINGS = "?master_timeout=20s&timeout=20s&expand_wildcards=none";
 
     private IndexCalls() {}
 
@@ -138,13 +137,13 @@ final class IndexCalls {
                                         Optional.empty(),
                                         "index.number_of_replicas",
                                         Optional.of("1"))),
-                        "PUT /a%20b/_settings" + SETTINGS
-                                + " {\"index.number_of_replicas\":\"1\",\"index.refresh_interval\":null}",
+                        "PUT /a%20b/_settings" + ONE
+                                + " {\"index.refresh_interval\":null,\"index.number_of_replicas\":\"1\"}",
                         SnapshotAnswers.ACKNOWLEDGED),
                 slow(
                         "allow writes",
                         api -> api.allowWrites("a"),
-                        "PUT /a/_settings" + SETTINGS + " {\"index.blocks.write\":null}",
+                        "PUT /a/_settings" + ONE + " {\"index.blocks.write\":null}",
                         SnapshotAnswers.ACKNOWLEDGED),
                 slow(
                         "close",

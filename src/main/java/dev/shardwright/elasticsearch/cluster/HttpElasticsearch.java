@@ -1,5 +1,8 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import co.elastic.clients.elasticsearch.cluster.DeleteVotingConfigExclusionsRequest;
+import co.elastic.clients.elasticsearch.cluster.PostVotingConfigExclusionsRequest;
+import co.elastic.clients.elasticsearch.nodes.ReloadSecureSettingsRequest;
 import co.elastic.clients.elasticsearch.shutdown.Type;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,7 +11,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.http.ClusterClient;
-import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -207,7 +209,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
         return client.ask(Request.post(
                 "/_cluster/allocation/explain?filter_path=index,shard,can_allocate,allocate_explanation,"
                         + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders",
-                Optional.of(body.toString()),
+                body.toString(),
                 ExplanationJson.class,
                 ExplanationJson::meaning));
     }
@@ -251,8 +253,9 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
      */
     @Override
     public Reply<Done> excludeFromVoting(String nodeName) {
-        String path = "/_cluster/voting_config_exclusions?timeout=1s&node_names=" + ExactNameClient.encoded(nodeName);
-        return client.ask(Request.silent("POST", path)
+        var exclude = PostVotingConfigExclusionsRequest.of(
+                request -> request.nodeNames(nodeName).timeout(time -> time.time("1s")));
+        return client.ask(Request.silent(PostVotingConfigExclusionsRequest._ENDPOINT, exclude)
                 .accepting(error ->
                         error.isOf("timeout_exception") && error.reason().startsWith(NOT_YET)
                                 ? Optional.of(new Done())
@@ -262,7 +265,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     /** By default, Elasticsearch waits until the excluded nodes have left. Some of them stay. */
     @Override
     public Reply<Done> clearVotingExclusions() {
-        return client.ask(Request.silent("DELETE", "/_cluster/voting_config_exclusions?wait_for_removal=false"));
+        var clear = DeleteVotingConfigExclusionsRequest.of(request -> request.waitForRemoval(false));
+        return client.ask(Request.silent(DeleteVotingConfigExclusionsRequest._ENDPOINT, clear));
     }
 
     @Override
@@ -283,9 +287,11 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
 
     @Override
     public Reply<Done> reloadSecureSettings(String nodeName) {
-        return client.ask(Request.post(
-                "/_nodes/" + ExactNameClient.encoded(nodeName) + "/reload_secure_settings?timeout=3s",
-                Optional.empty(),
+        var reload = ReloadSecureSettingsRequest.of(
+                request -> request.nodeId(nodeName).timeout(time -> time.time("3s")));
+        return client.ask(Request.checked(
+                ReloadSecureSettingsRequest._ENDPOINT,
+                reload,
                 ClusterJson.Reloaded.class,
                 reloaded -> reloaded.by(nodeName)));
     }

@@ -3,6 +3,7 @@ package dev.shardwright.elasticsearch.http;
 import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.require;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import co.elastic.clients.transport.Endpoint;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
@@ -58,12 +59,23 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         });
     }
 
-    /** A change whose answer has only a status. */
-    public static Request<Done> silent(String method, String path) {
-        return of(node -> node.send(method, path, Optional.empty(), body -> {
+    /** A typed change without a body, whose answer has only a status. */
+    public static <R> Request<Done> silent(Endpoint<R, ?, ?> endpoint, R change) {
+        return of(node -> node.send(endpoint.method(change), address(endpoint, change), Optional.empty(), body -> {
             require(body.read() < 0, "the body should be empty");
             return new Done();
         }));
+    }
+
+    /** A typed change without a body. Its answer is read like that of a read, because it says whether all parts were changed. */
+    public static <R, A, T> Request<T> checked(
+            Endpoint<R, ?, ?> endpoint, R change, Class<A> answer, Function<A, T> meaning) {
+        return send(
+                endpoint.method(change), address(endpoint, change), Optional.empty(), StrictJson.of(answer), meaning);
+    }
+
+    private static <R> String address(Endpoint<R, ?, ?> endpoint, R change) {
+        return TypedTransport.address(endpoint.requestUrl(change), endpoint.queryParameters(change));
     }
 
     public static <A, T> Request<T> get(String path, Class<A> answer, Function<A, T> meaning) {
@@ -79,8 +91,9 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         return send("GET", path, Optional.empty(), StrictJson.listOf(elements), meaning);
     }
 
-    public static <A, T> Request<T> post(String path, Optional<String> json, Class<A> answer, Function<A, T> meaning) {
-        return send("POST", path, json, StrictJson.of(answer), meaning);
+    /** A read with a body, such as a search. */
+    public static <A, T> Request<T> post(String path, String json, Class<A> answer, Function<A, T> meaning) {
+        return send("POST", path, Optional.of(json), StrictJson.of(answer), meaning);
     }
 
     /** A change with free-form content, which the typed client does not support. */

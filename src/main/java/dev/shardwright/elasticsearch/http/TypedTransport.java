@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,16 +51,21 @@ record TypedTransport(NodeClient node) implements TransportHttpClient {
     @Override
     public Response performRequest(String name, Node unknown, Request request, TransportOptions options)
             throws IOException {
-        Map<String, String> parameters = new TreeMap<>(request.queryParams());
+        Map<String, String> parameters = new HashMap<>(request.queryParams());
         parameters.putAll(options.queryParameters());
-        String query = parameters.entrySet().stream()
-                .map(parameter -> parameter.getKey() + "=" + ExactNameClient.encoded(parameter.getValue()))
-                .collect(Collectors.joining("&"));
-        String plain = request.path().replace("+", "%2B"); // some servers and proxies read a plus as a space
-        String path = query.isEmpty() ? plain : plain + "?" + query;
+        String path = address(request.path(), parameters);
         byte[] body = node.send(request.method(), path, json(request), InputStream::readAllBytes);
         requireConfirmation(body);
         return new Confirmation(BinaryData.of(body, "application/json"));
+    }
+
+    static String address(String path, Map<String, String> parameters) {
+        String query = new TreeMap<>(parameters)
+                .entrySet().stream()
+                        .map(parameter -> parameter.getKey() + "=" + ExactNameClient.encoded(parameter.getValue()))
+                        .collect(Collectors.joining("&"));
+        String plain = path.replace("+", "%2B"); // some servers and proxies read a plus as a space
+        return query.isEmpty() ? plain : plain + "?" + query;
     }
 
     private static Optional<String> json(Request request) {

@@ -5,9 +5,9 @@ import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.requ
 import co.elastic.clients.elasticsearch.indices.AddBlockResponse;
 import co.elastic.clients.elasticsearch.indices.CloseIndexResponse;
 import co.elastic.clients.elasticsearch.indices.IndicesBlockOptions;
+import co.elastic.clients.elasticsearch.indices.RefreshRequest;
 import co.elastic.clients.elasticsearch.indices.update_aliases.Action;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import co.elastic.clients.json.JsonData;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -26,6 +26,7 @@ import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
+import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -150,10 +151,11 @@ public interface HttpIndices extends IndexApi {
 
     @Override
     default Reply<Outcome<Done>> refresh(String index) {
-        String path = path(index) + "/_refresh";
+        var refresh = RefreshRequest.of(request -> request.index(index));
         return client().askRefusable(
                         Kind.SLOW,
-                        Request.post(path, Optional.empty(), IndexJson.Shards.class, IndexJson.Shards::refreshed),
+                        Request.checked(
+                                RefreshRequest._ENDPOINT, refresh, IndexJson.Shards.class, IndexJson.Shards::refreshed),
                         index);
     }
 
@@ -225,10 +227,13 @@ public interface HttpIndices extends IndexApi {
 
     @Override
     default Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        new TreeMap<>(settings).forEach((key, value) -> json.put(key, value.orElse(null)));
-        String path = path(index) + "/_settings?master_timeout=20s&timeout=20s&expand_wildcards=none";
-        return client().askRefusable(Kind.SLOW, Request.put(path, json), index);
+        Map<String, JsonData> values = new TreeMap<>();
+        settings.forEach(
+                (key, value) -> values.put(key, JsonData.of(value.isPresent() ? value.get() : JsonValue.NULL)));
+        Request<Done> request = Request.confirmed(ONE, es -> es.indices()
+                .putSettings(change -> change.index(index).settings(all -> all.otherSettings(values)))
+                .acknowledged());
+        return client().askRefusable(Kind.SLOW, request, index);
     }
 
     @Override
@@ -368,8 +373,7 @@ public interface HttpIndices extends IndexApi {
         String path = path(index) + "/_search?allow_partial_search_results=false";
         return client().askRefusable(
                         Kind.SLOW,
-                        Request.post(
-                                path, Optional.of(search), DocumentJson.Sampled.class, sampled -> sampled.of(index)),
+                        Request.post(path, search, DocumentJson.Sampled.class, sampled -> sampled.of(index)),
                         index);
     }
 
@@ -386,7 +390,7 @@ public interface HttpIndices extends IndexApi {
         List<Request<List<Document>>> parts = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += AT_ONCE) {
             List<DocumentKey> part = keys.subList(from, Math.min(from + AT_ONCE, keys.size()));
-            Optional<String> json = Optional.of(DocumentJson.read(part));
+            String json = DocumentJson.read(part);
             parts.add(Request.post(path(index) + "/_mget", json, DocumentJson.Read.class, read -> read.of(index, part))
                     .as(Kind.SLOW));
         }

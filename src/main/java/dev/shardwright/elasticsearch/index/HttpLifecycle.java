@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.index;
 
+import co.elastic.clients.elasticsearch.indices.ForcemergeRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,10 +37,14 @@ public interface HttpLifecycle extends LifecycleApi {
 
     @Override
     default Reply<Outcome<Done>> merge(String index) {
-        String path = "/" + ExactNameClient.encoded(index) + "/_forcemerge?max_num_segments=1";
+        var merge = ForcemergeRequest.of(request -> request.index(index).maxNumSegments(1L));
         return client().askRefusable(
                         Kind.SLOW,
-                        Request.post(path, Optional.empty(), IndexJson.Shards.class, IndexJson.Shards::refreshed),
+                        Request.checked(
+                                ForcemergeRequest._ENDPOINT,
+                                merge,
+                                IndexJson.Shards.class,
+                                IndexJson.Shards::refreshed),
                         index);
     }
 
@@ -94,7 +99,7 @@ public interface HttpLifecycle extends LifecycleApi {
     default Reply<Outcome<List<NewestDate>>> newestDates(List<String> indices, String field) {
         return client().askInParts(indices, part -> Request.post(
                         "/" + ExactNameClient.encoded(part) + "/_search?allow_partial_search_results=false",
-                        Optional.of(newest(field, part.size()).toString()),
+                        newest(field, part.size()).toString(),
                         LifecycleJson.Dates.class,
                         LifecycleJson.Dates::list)
                 .as(Kind.SLOW));

@@ -1,6 +1,7 @@
 package dev.shardwright.elasticsearch.snapshot;
 
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
+import co.elastic.clients.elasticsearch.snapshot.VerifyRepositoryRequest;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -90,10 +91,15 @@ public interface HttpSnapshots extends SnapshotApi {
         if (SnapshotJson.isOfAmazon(name)) {
             return Outcome.map(snapshots(name), all -> List.of(new VerifiedNode("master", "master")));
         }
-        String path = path(name) + "/_verify?master_timeout=20s&timeout=20s";
+        var verify = VerifyRepositoryRequest.of(request ->
+                request.name(name).masterTimeout(time -> time.time("20s")).timeout(time -> time.time("20s")));
         return client().askRefusable(
                         Kind.SLOW,
-                        Request.post(path, Optional.empty(), SnapshotJson.Verified.class, SnapshotJson.Verified::list),
+                        Request.checked(
+                                VerifyRepositoryRequest._ENDPOINT,
+                                verify,
+                                SnapshotJson.Verified.class,
+                                SnapshotJson.Verified::list),
                         name);
     }
 
@@ -246,8 +252,12 @@ public interface HttpSnapshots extends SnapshotApi {
 
     @Override
     default Reply<Outcome<Done>> putMark(String name, String text) {
-        String path = "/_component_template/" + ExactNameClient.encoded(MarkJson.PREFIX + name) + "?master_timeout=20s";
-        return client().askRefusable(Kind.SLOW, Request.put(path, MarkJson.template(text)), name);
+        Request<Done> request = Request.confirmed(Map.of("master_timeout", "20s"), es -> es.cluster()
+                .putComponentTemplate(mark -> mark.name(MarkJson.PREFIX + name)
+                        .template(empty -> empty)
+                        .meta(MarkJson.KEY, JsonData.of(text)))
+                .acknowledged());
+        return client().askRefusable(Kind.SLOW, request, name);
     }
 
     private static String path(String... names) {

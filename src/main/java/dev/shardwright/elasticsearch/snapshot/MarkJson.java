@@ -1,8 +1,6 @@
 package dev.shardwright.elasticsearch.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +13,9 @@ import java.util.TreeMap;
  */
 record MarkJson(Optional<List<Template>> componentTemplates) {
     static final String PREFIX = "shardwright-";
-    private static final String KEY = "shardwright_mark";
+    static final String KEY = "shardwright_mark";
 
     record Template(String name, Optional<JsonNode> componentTemplate) {}
-
-    static ObjectNode template(String text) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.putObject("template");
-        json.putObject("_meta").put(KEY, text);
-        return json;
-    }
 
     /** Empty if the answer has no list. */
     Optional<Map<String, String>> marks() {
