@@ -8,12 +8,20 @@ import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.security.KibanaLogins;
+import dev.shardwright.cluster.security.Login;
+import dev.shardwright.cluster.security.OperatorRole;
+import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,22 +47,37 @@ record ClusterCredentials(
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
         IdentitySupport support = IdentitySupport.of(cluster, seen);
+        RepositoryNeeds repositories = RepositoryKeys.of(
+                        references.repositories(cluster),
+                        repository -> support.allowsKeys(repository, seen.versions()),
+                        named,
+                        caches.own(Secret.class, cluster, Names.secureSettings(name)))
+                .keeping(AzureClients.in(seen.statefulSets()));
         return manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
-                RepositoryKeys.of(
-                                references.repositories(cluster),
-                                repository -> support.allowsKeys(repository, seen.versions()),
-                                named,
-                                caches.own(Secret.class, cluster, Names.secureSettings(name)))
-                        .keeping(AzureClients.in(seen.statefulSets()))
-                        .orIndices(references.hasLifecycles(cluster)),
-                references.kibanas(cluster),
+                repositories,
+                new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
                 seen.versions(),
                 loadedCertificates(cluster, seen, now),
                 reload,
                 now);
+    }
+
+    /** The users that resources of other kinds have in the file realm. */
+    private List<Login> logins(ElasticCluster cluster, Function<String, Optional<Secret>> secrets) {
+        List<Login> logins = new ArrayList<>();
+        references.kibanas(cluster).forEach(kibana -> logins.addAll(KibanaLogins.of(kibana, secrets)));
+        return logins;
+    }
+
+    private Set<OperatorRole> operatorRoles(ElasticCluster cluster, RepositoryNeeds repositories) {
+        Set<OperatorRole> roles = EnumSet.noneOf(OperatorRole.class);
+        if (repositories.any() || references.hasLifecycles(cluster)) {
+            roles.add(OperatorRole.SNAPSHOTS);
+        }
+        return roles;
     }
 
     /** What the nodes and the Kibanas have loaded; empty if nothing is known. */

@@ -40,6 +40,9 @@ public record Credentials(
         List<Problem> problems,
         List<Problem> warnings) {
 
+    /** The superuser. */
+    public static final String ELASTIC_USER = "elastic";
+
     /** The name of the operator's own user in Elasticsearch. */
     public static final String OPERATOR_USER = "shardwright-operator";
 

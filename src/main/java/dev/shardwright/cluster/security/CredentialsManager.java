@@ -2,11 +2,9 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
-import dev.shardwright.cluster.security.UserManager.InvalidCredentialsException;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.secrets.SecretData;
@@ -35,7 +33,7 @@ public final class CredentialsManager {
      * @param cached the stored Secrets, by name. Those that do not belong to the cluster are neither used nor replaced
      * @param userSecrets the Secrets in the spec
      * @param repositories what the repositories of the cluster need
-     * @param kibanas the Kibanas of the cluster
+     * @param additions what resources of other kinds add to the file realm
      * @param running the versions with which nodes run or will be started, in addition to that in the spec
      * @param loaded the serial numbers (lower-case hexadecimal) of the certificates that each running node has loaded,
      *     none for a node that did not report them; empty if nothing is known. Used only while certificate authorities
@@ -47,7 +45,7 @@ public final class CredentialsManager {
             Function<String, Optional<Secret>> cached,
             Function<String, Optional<Secret>> userSecrets,
             RepositoryNeeds repositories,
-            List<Kibana> kibanas,
+            RealmAdditions additions,
             Set<String> running,
             Optional<Map<String, Set<String>>> loaded,
             boolean reload,
@@ -69,8 +67,8 @@ public final class CredentialsManager {
 
         List<Secret> secrets = new ArrayList<>(certificates.secrets());
         secure.secret().ifPresent(secrets::add);
-        UserManager users = new UserManager(cluster, existing, userSecrets, repositories.any(), kibanas);
-        Secret elastic = users.generated(Names.elasticUser(name), "elastic");
+        UserManager users = new UserManager(cluster, existing, userSecrets, additions);
+        Secret elastic = users.generated(Names.elasticUser(name), Credentials.ELASTIC_USER);
         Secret operator = users.generated(Names.operatorUser(name), Credentials.OPERATOR_USER);
         Optional<Secret> probe = users.probe(running);
         secrets.add(elastic);

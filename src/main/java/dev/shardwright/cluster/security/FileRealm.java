@@ -18,9 +18,6 @@ public record FileRealm(String users, String usersRoles, String roles) {
     /** The role of the operator's own user: it may monitor and configure the cluster, but cannot read documents. */
     public static final String OPERATOR_ROLE = "shardwright_operator";
 
-    /** The second role of that user, with repositories or IndexLifecycles: it may count documents, and restore and change indices. */
-    public static final String SNAPSHOTS_ROLE = "shardwright_snapshots";
-
     /** The role of the readiness probe: it may check whether the node answers. */
     public static final String PROBE_ROLE = "shardwright_probe";
 
@@ -34,7 +31,7 @@ public record FileRealm(String users, String usersRoles, String roles) {
         Map<String, Collection<String>> members = new TreeMap<>();
         for (RealmUser user : users) {
             RealmNames.check(user.name(), "the user name");
-            if (!user.passwordHash().matches(PasswordHash.FORM)) {
+            if (!PasswordHash.isOwnForm(user.passwordHash())) {
                 throw new InvalidRealmException(
                         user.name(), "the password hash of user '" + user.name() + "' is damaged");
             }

@@ -5,10 +5,14 @@ import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.secrets.SecretText;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The users in the Secret of a Kibana. While the password is changed there are two, so that pods with the earlier one can
@@ -22,7 +26,7 @@ public final class KibanaLogins {
     public static final String PREVIOUS = "previous-";
 
     /** The role that Elasticsearch has for Kibana. */
-    static final String ROLE = "kibana_system";
+    private static final List<String> ROLES = List.of("kibana_system");
 
     private static final int LONGEST = 72;
 
@@ -40,6 +44,25 @@ public final class KibanaLogins {
             SecretData.text(own, prefix + USERNAME)
                     .filter(KibanaNames.users(kibana.getMetadata().getName())::contains)
                     .ifPresent(user -> password.ifPresent(text -> logins.putIfAbsent(user, text)));
+        }
+        return logins;
+    }
+
+    /**
+     * The users of a Kibana for the file realm. If its Secret was deleted, pods can still use passwords that only the file
+     * realm has.
+     *
+     * @param secrets the Secrets of the namespace, by name
+     */
+    public static List<Login> of(Kibana kibana, Function<String, Optional<Secret>> secrets) {
+        String secret = KibanaNames.user(kibana.getMetadata().getName());
+        Map<String, String> passwords = in(kibana, secrets.apply(secret));
+        List<Login> logins = new ArrayList<>();
+        passwords.forEach((user, password) -> logins.add(Login.of(secret, user, password, ROLES, false)));
+        if (passwords.isEmpty() || Conditions.isTrue(kibana, "Reconciling")) {
+            KibanaNames.users(kibana.getMetadata().getName()).stream()
+                    .filter(user -> !passwords.containsKey(user))
+                    .forEach(user -> logins.add(Login.kept(secret, user, ROLES)));
         }
         return logins;
     }

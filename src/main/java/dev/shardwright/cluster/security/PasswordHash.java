@@ -2,12 +2,14 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.certificates.Keys;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /** bcrypt hashes for Elasticsearch's file realm: $2a$ with cost 10, or cost 4 for long random passwords. */
 public final class PasswordHash {
     /** The format of these hashes, for a whole text. */
-    static final String FORM = "\\$2a\\$(04|10)\\$[./A-Za-z0-9]{53}";
+    private static final Pattern FORM = Pattern.compile("\\$2a\\$(04|10)\\$[./A-Za-z0-9]{53}");
 
     private static final String VERSION = "2a";
     private static final int COST = 10;
@@ -41,15 +43,27 @@ public final class PasswordHash {
         return hash(password, COST_OF_RANDOM);
     }
 
+    /** Why a password cannot be hashed without loss; empty if it can. */
+    static Optional<String> problem(String password) {
+        int length = password.getBytes(StandardCharsets.UTF_8).length;
+        if (length == 0) {
+            return Optional.of("the password is empty");
+        }
+        return length > LIMIT_BYTES
+                ? Optional.of("the password has " + length + " bytes, but at most " + LIMIT_BYTES + " are allowed")
+                : Optional.empty();
+    }
+
+    /** Whether a hash has the format of those that this class creates. */
+    static boolean isOwnForm(String hash) {
+        return FORM.matcher(hash).matches();
+    }
+
     private static String hash(String password, int cost) {
+        problem(password).ifPresent(problem -> {
+            throw new InvalidPasswordException(problem);
+        });
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length == 0) {
-            throw new InvalidPasswordException("the password is empty");
-        }
-        if (bytes.length > LIMIT_BYTES) {
-            throw new InvalidPasswordException(
-                    "the password has " + bytes.length + " bytes, but at most " + LIMIT_BYTES + " are allowed");
-        }
         byte[] salt = new byte[SALT_BYTES];
         Keys.RANDOM.nextBytes(salt);
         return OpenBSDBCrypt.generate(VERSION, bytes, salt, cost);
@@ -59,7 +73,7 @@ public final class PasswordHash {
     public static boolean matches(String password, String hash) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         // The cost is part of the hash: with a high cost, the check could take hours.
-        if (bytes.length == 0 || bytes.length > LIMIT_BYTES || !hash.matches(FORM)) {
+        if (bytes.length == 0 || bytes.length > LIMIT_BYTES || !isOwnForm(hash)) {
             return false;
         }
         try {

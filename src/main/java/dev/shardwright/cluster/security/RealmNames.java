@@ -1,6 +1,9 @@
 package dev.shardwright.cluster.security;
 
 import dev.shardwright.cluster.security.FileRealm.InvalidRealmException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /** Checks names for the file realm. They must not contain characters that have a special meaning in its files. */
 final class RealmNames {
@@ -13,13 +16,32 @@ final class RealmNames {
      * not contain the name, because a user may have written a password to the wrong field of a Secret.
      */
     static void check(String name, String what) throws InvalidRealmException {
-        String problem = problem(name);
-        if (!problem.isEmpty()) {
-            throw new InvalidRealmException(name, what + " " + problem);
+        Optional<String> problem = problem(name);
+        if (problem.isPresent()) {
+            throw new InvalidRealmException(name, what + " " + problem.get());
         }
     }
 
-    private static String problem(String name) {
+    /** What is wrong with a name, as the end of a sentence; empty if it is valid. */
+    static Optional<String> problem(String name) {
+        return Optional.of(fault(name)).filter(text -> !text.isEmpty());
+    }
+
+    /** Whether the operator defines this user. */
+    static boolean isOwnUser(String name) {
+        return List.of(Credentials.ELASTIC_USER, Credentials.OPERATOR_USER, Credentials.PROBE_USER)
+                .contains(name);
+    }
+
+    /** Whether this is a role of the operator's own users. */
+    static boolean isOwnRole(String name) {
+        return name.equals(FileRealm.OPERATOR_ROLE)
+                || name.equals(FileRealm.PROBE_ROLE)
+                || Arrays.stream(OperatorRole.values())
+                        .anyMatch(role -> role.roleName().equals(name));
+    }
+
+    private static String fault(String name) {
         if (name.isBlank() || name.length() > LIMIT) {
             return "must have 1 to " + LIMIT + " characters";
         }

@@ -81,8 +81,7 @@ public final class RepositoryKeys {
     /**
      * What the repositories need from their cluster.
      *
-     * @param any whether there is a repository or an IndexLifecycle. Only then the operator may change indices, and read
-     *     documents to count them
+     * @param any whether there is a repository
      * @param keystore the keystore entries, encoded as in a Secret
      * @param azureClients the Azure clients that have settings in the current pod templates
      */
@@ -98,11 +97,6 @@ public final class RepositoryKeys {
         /** The same for a cluster whose pods need the entries of these Azure clients to start. */
         public RepositoryNeeds keeping(Set<String> clients) {
             return new RepositoryNeeds(any, keystore, clients);
-        }
-
-        /** The same for a cluster whose indices an IndexLifecycle may manage. */
-        public RepositoryNeeds orIndices(boolean managed) {
-            return new RepositoryNeeds(any || managed, keystore, azureClients);
         }
 
         /** Without the entries, because this text may be written to a log. */

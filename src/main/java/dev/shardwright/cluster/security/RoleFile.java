@@ -16,6 +16,7 @@ import dev.shardwright.cluster.security.FileRealm.RoleDocument;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -34,11 +35,7 @@ final class RoleFile {
                 allow_restricted_indices: true
             shardwright_probe:
               cluster: [monitor]
-            shardwright_snapshots:
-              indices:
-              - names: ['*']
-                privileges: [read, manage]
-            """;
+            """ + OperatorRole.SNAPSHOTS.yaml();
 
     private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -49,6 +46,18 @@ final class RoleFile {
     private static final ObjectWriter WRITER = YAML.writer();
 
     private RoleFile() {}
+
+    /**
+     * The definitions of further roles of the operator. Every realm has that for snapshots. The others are only defined
+     * while they are used, so that realms do not change when the operator gets a new one.
+     */
+    static List<RoleDocument> definitions(Set<OperatorRole> roles) {
+        return roles.stream()
+                .filter(role -> role != OperatorRole.SNAPSHOTS)
+                .sorted()
+                .map(role -> new RoleDocument(OPERATOR, role.yaml()))
+                .toList();
+    }
 
     static String of(List<RoleDocument> documents) throws InvalidRealmException {
         Map<String, JsonNode> roles = new TreeMap<>();

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.cache.Children;
@@ -65,7 +66,7 @@ class PlanExecutorTest {
                         name -> Optional.ofNullable(secrets.get(name)),
                         name -> Optional.empty(),
                         RepositoryNeeds.NONE,
-                        List.of(),
+                        RealmAdditions.NONE,
                         Set.of(),
                         Optional.empty(),
                         false,

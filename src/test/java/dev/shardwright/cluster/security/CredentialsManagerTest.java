@@ -250,7 +250,7 @@ class CredentialsManagerTest {
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
                 RepositoryNeeds.NONE,
-                List.of(),
+                RealmAdditions.NONE,
                 Set.of("8.11.3", running),
                 Optional.empty(),
                 false,

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The Secrets of one cluster, and reconciles of them. The Secrets of the built-in users already exist. */
 final class Store {
@@ -48,7 +49,7 @@ final class Store {
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
                 RepositoryNeeds.NONE,
-                List.of(),
+                RealmAdditions.NONE,
                 Set.of(),
                 Optional.empty(),
                 false,
@@ -64,6 +65,32 @@ final class Store {
     RepositoryNeeds repositories = RepositoryNeeds.NONE;
     List<Kibana> kibanas = List.of();
 
+    List<Login> logins = List.of();
+    Set<OperatorRole> operatorRoles = Set.of();
+
+    private List<Login> allLogins() {
+        return Stream.concat(
+                        kibanas.stream()
+                                .flatMap(
+                                        k -> KibanaLogins.of(k, name -> Optional.ofNullable(users.get(name))).stream()),
+                        logins.stream())
+                .toList();
+    }
+
+    /** The hash of a user in the stored realm. */
+    Optional<String> hash(String user) {
+        return text("es-file-realm", "users")
+                .orElseThrow()
+                .lines()
+                .filter(line -> line.startsWith(user + ":"))
+                .map(line -> line.substring(user.length() + 1))
+                .findFirst();
+    }
+
+    boolean accepts(String user, String password) {
+        return hash(user).filter(hash -> PasswordHash.matches(password, hash)).isPresent();
+    }
+
     void specify(String fields) {
         cluster = Fixtures.clusterWith(fields);
     }
@@ -74,7 +101,7 @@ final class Store {
                 name -> Optional.ofNullable(own.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
                 repositories,
-                kibanas,
+                new RealmAdditions(allLogins(), operatorRoles),
                 running,
                 loaded,
                 reload,

@@ -7,6 +7,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -32,7 +33,7 @@ final class SimCredentials {
                 secret -> caches.get(Secret.class, SimResource.NAMESPACE, secret),
                 secret -> Optional.empty(),
                 RepositoryNeeds.NONE,
-                List.of(),
+                RealmAdditions.NONE,
                 seen.versions(),
                 Optional.empty(),
                 false,
