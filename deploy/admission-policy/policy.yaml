@@ -9,7 +9,7 @@ spec:
       - apiGroups: [shardwright.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [elasticclusters, kibanas, snapshotrepositories, restores, migrations, indexlifecycles]
+        resources: [elasticclusters, kibanas, snapshotrepositories, restores, migrations, indexlifecycles, clustercontents]
   # Labels, finalizers and the status are not checked.
   matchConditions:
     - name: spec-changes

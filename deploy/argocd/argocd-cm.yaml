@@ -80,6 +80,7 @@ data:
   resource.customizations.health.shardwright.dev_Migration: *health
   resource.customizations.health.shardwright.dev_Kibana: *health
   resource.customizations.health.shardwright.dev_IndexLifecycle: *health
+  resource.customizations.health.shardwright.dev_ClusterContent: *health
   resource.customizations.actions.shardwright.dev_ElasticCluster: |
     discovery.lua: |
       local formed = false

@@ -10,7 +10,7 @@ rules:
     verbs: [get, list, watch]
   # patch: to add and remove finalizers.
   - apiGroups: [shardwright.dev]
-    resources: [snapshotrepositories, snapshots, restores, migrations]
+    resources: [snapshotrepositories, snapshots, restores, migrations, clustercontents]
     verbs: [get, list, watch, patch]
   # For the runs and drills of a SnapshotSchedule, for the steps of a Migration, and before an upgrade of Kibana.
   - apiGroups: [shardwright.dev]
@@ -29,6 +29,7 @@ rules:
       - migrations/status
       - kibanas/status
       - indexlifecycles/status
+      - clustercontents/status
     verbs: [get, update, patch]
   # OpenShift requires this permission to set owner references with blockOwnerDeletion.
   - apiGroups: [shardwright.dev]

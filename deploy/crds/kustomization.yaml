@@ -1,6 +1,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
+  - clustercontents.shardwright.dev.yaml
   - elasticclusters.shardwright.dev.yaml
   - indexlifecycles.shardwright.dev.yaml
   - kibanas.shardwright.dev.yaml

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
@@ -69,7 +70,8 @@ final class CrdFiles {
                 crd(Restore.class, CrdFiles::finishRestore),
                 crd(Migration.class, CrdFiles::finishMigration),
                 crd(Kibana.class, CrdFiles::finishKibana),
-                crd(IndexLifecycle.class, CrdFiles::finishIndexLifecycle));
+                crd(IndexLifecycle.class, CrdFiles::finishIndexLifecycle),
+                crd(ClusterContent.class, CrdFiles::finishClusterContent));
         Map<Path, String> files = new LinkedHashMap<>();
         crds.forEach(crd -> files.put(
                 Path.of("deploy/crds/%s.yaml".formatted(crd.at("/metadata/name").asText())), HEADER + yaml(crd)));
@@ -175,6 +177,19 @@ final class CrdFiles {
 
     private static void finishIndexLifecycle(SchemaEditor schema) {
         finish(schema).maxItemLength("spec.indices", LONGEST_NAME);
+    }
+
+    private static void finishClusterContent(SchemaEditor schema) {
+        finish(schema);
+        Stream.of(
+                        "componentTemplates",
+                        "indexTemplates",
+                        "ingestPipelines",
+                        "lifecyclePolicies",
+                        "roles",
+                        "roleMappings",
+                        "indices")
+                .forEach(field -> schema.mapOfAnyObjects("spec." + field));
     }
 
     /** The HTTP port has the same fields as that of an ElasticCluster, and behaves differently in some of them. */

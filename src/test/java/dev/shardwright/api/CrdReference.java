@@ -162,6 +162,9 @@ final class CrdReference {
                     : "";
             return "list of " + of + keys;
         }
+        if (field.at("/additionalProperties/type").asText().equals("object")) {
+            return "map of any object";
+        }
         if (field.has("additionalProperties")) {
             return "map of "
                     + (field.at("/additionalProperties/x-kubernetes-int-or-string")

@@ -1,5 +1,6 @@
 package dev.shardwright.api;
 
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import java.nio.file.Path;
@@ -27,7 +28,12 @@ final class PluginAdvice {
         Stream<String> lifecycles = Arrays.stream(LifecycleReason.values())
                 .filter(reason -> Set.of("True", "False").contains(reason.status()))
                 .map(reason -> row("IndexLifecycle", reason, reason.help()));
-        return Stream.of(clusters, kibanas, lifecycles).flatMap(rows -> rows).collect(Collectors.joining());
+        Stream<String> contents = Arrays.stream(ContentReason.values())
+                .filter(reason -> Set.of("True", "False").contains(reason.status()))
+                .map(reason -> row("ClusterContent", reason, reason.help()));
+        return Stream.of(clusters, kibanas, lifecycles, contents)
+                .flatMap(rows -> rows)
+                .collect(Collectors.joining());
     }
 
     private static String row(String condition, Reason reason, String help) {

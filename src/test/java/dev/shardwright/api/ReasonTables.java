@@ -1,5 +1,6 @@
 package dev.shardwright.api;
 
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -35,6 +36,7 @@ final class ReasonTables {
             text = replace(text, "snapshots: " + condition, table(condition));
         }
         text = replace(text, "IndexLifecycle", tableOfLifecycles());
+        text = replace(text, "ClusterContent", tableOfContents());
         return replace(text, "Kibana", tableOfKibana());
     }
 
@@ -76,6 +78,14 @@ final class ReasonTables {
     private static String tableOfLifecycles() {
         return "| Ready, kept or event | reason | means | do |\n|---|---|---|---|\n"
                 + Arrays.stream(LifecycleReason.values())
+                        .map(reason -> "| %s | `%s` | %s | %s |\n"
+                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
+                        .collect(Collectors.joining());
+    }
+
+    private static String tableOfContents() {
+        return "| Ready, warning or event | reason | means | do |\n|---|---|---|---|\n"
+                + Arrays.stream(ContentReason.values())
                         .map(reason -> "| %s | `%s` | %s | %s |\n"
                                 .formatted(reason.status(), reason, reason.meaning(), reason.help()))
                         .collect(Collectors.joining());

@@ -74,6 +74,20 @@ final class SchemaEditor {
         return this;
     }
 
+    /**
+     * A map whose values are objects with any fields. Each value is atomic: otherwise the managed fields of a resource
+     * would list all fields of all values, and be as large as its spec.
+     */
+    SchemaEditor mapOfAnyObjects(String path) {
+        ObjectNode map = at(path).put("type", "object");
+        map.remove("x-kubernetes-preserve-unknown-fields");
+        map.putObject("additionalProperties")
+                .put("type", "object")
+                .put("x-kubernetes-map-type", "atomic")
+                .put("x-kubernetes-preserve-unknown-fields", true);
+        return this;
+    }
+
     /** Allows more values in a list of enum constants. */
     SchemaEditor moreItemValues(String path, List<String> values) {
         ArrayNode allowed = (ArrayNode) at(path).at("/items/enum");

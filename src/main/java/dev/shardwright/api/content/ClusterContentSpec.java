@@ -1,0 +1,135 @@
+package dev.shardwright.api.content;
+
+import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.External;
+import dev.shardwright.api.HasCluster;
+import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** What a cluster must contain. The bodies have no types, so that each version of Elasticsearch gets all its fields. */
+@JsonClassDescription(
+        "What the cluster must contain: at most 500 objects, 500 settings and 1 MB. Bodies are those of the REST API of"
+                + " Elasticsearch, and are passed on unchanged, except for the name of this resource in _meta or metadata.")
+@ValidationRule(
+        value = "has(self.clusterRef) != has(self.external)",
+        message = "exactly one of clusterRef and external must be set: the cluster that gets the content")
+@ValidationRule(
+        value = "has(self.clusterRef) == has(oldSelf.clusterRef)"
+                + " && (!has(self.clusterRef) || self.clusterRef == oldSelf.clusterRef)"
+                + " && (!has(self.external) || !has(oldSelf.external) || self.external.url == oldSelf.external.url)",
+        message = "the cluster cannot change: create a new ClusterContent")
+@ValidationRule(
+        value = "(has(self.componentTemplates) ? size(self.componentTemplates) : 0)"
+                + " + (has(self.indexTemplates) ? size(self.indexTemplates) : 0)"
+                + " + (has(self.ingestPipelines) ? size(self.ingestPipelines) : 0)"
+                + " + (has(self.lifecyclePolicies) ? size(self.lifecyclePolicies) : 0)"
+                + " + (has(self.roles) ? size(self.roles) : 0)"
+                + " + (has(self.roleMappings) ? size(self.roleMappings) : 0)"
+                + " + (has(self.indices) ? size(self.indices) : 0)" + " <= " + ClusterContentSpec.MOST_OBJECTS,
+        message =
+                "a ClusterContent can have at most 500 objects in componentTemplates, indexTemplates, ingestPipelines,"
+                        + " lifecyclePolicies, roles, roleMappings and indices together: move some to another ClusterContent")
+@RecordBuilder
+public record ClusterContentSpec(
+        @JsonPropertyDescription("The ElasticCluster that gets the content. Either this or external.")
+        ClusterRef clusterRef,
+
+        @JsonPropertyDescription("A cluster that the operator does not run. Either this or clusterRef.")
+        External external,
+
+        @SchemaFrom(type = Object.class)
+        @PreserveUnknownFields
+        @JsonPropertyDescription(
+                "Persistent cluster settings, flat or nested. A setting that you remove here is reset. Settings that"
+                        + " the operator needs for drains, restarts and awareness are refused.")
+        Map<String, JsonNode> clusterSettings,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription("Component templates by name, each with the body of PUT _component_template/<name>.")
+        Map<String, JsonNode> componentTemplates,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription("Index templates by name, each with the body of PUT _index_template/<name>.")
+        Map<String, JsonNode> indexTemplates,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription("Ingest pipelines by name, each with the body of PUT _ingest/pipeline/<name>.")
+        Map<String, JsonNode> ingestPipelines,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription(
+                "ILM policies by name, each with the body of PUT _ilm/policy/<name>, or with the content of its "
+                        + "field policy. A delete phase does not check that a snapshot has the index.")
+        Map<String, JsonNode> lifecyclePolicies,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription(
+                "Roles by name, each with the body of PUT _security/role/<name>. Built-in roles, and those in "
+                        + "spec.auth.roles of the ElasticCluster, are refused.")
+        Map<String, JsonNode> roles,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription("Role mappings by name, each with the body of PUT _security/role_mapping/<name>.")
+        Map<String, JsonNode> roleMappings,
+
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription(
+                "Indices by name, each with the body of PUT <name>: settings, mappings and aliases. An index is "
+                        + "created once. Later the operator only adds fields and aliases, and sets dynamic settings.")
+        Map<String, JsonNode> indices,
+
+        @JsonPropertyDescription(
+                "What happens with an object or setting that exists and was not created by this resource. Refuse: it"
+                        + " is not changed, and the status names it. Adopt: this resource manages it from now on, unless"
+                        + " another ClusterContent does. Default Refuse.")
+        Existing existing,
+
+        @JsonPropertyDescription(
+                "What happens with an object when it leaves the spec, and with objects and settings when this resource"
+                        + " is deleted. Retain: they stay in the cluster. Delete: they are removed. Indices and their"
+                        + " aliases always stay. Default Retain.")
+        DeletionPolicy deletionPolicy,
+
+        @JsonPropertyDescription("true: nothing is changed. status.changes lists what would change. Default false.")
+        Boolean dryRun)
+        implements HasCluster {
+    public static final int MOST_OBJECTS = 500;
+
+    /** What happens with objects of others. */
+    public enum Existing {
+        Refuse,
+        Adopt
+    }
+
+    /** What happens with objects that are no longer declared. */
+    public enum DeletionPolicy {
+        Retain,
+        Delete
+    }
+
+    public ClusterContentSpec {
+        clusterSettings = inOrder(clusterSettings);
+        componentTemplates = inOrder(componentTemplates);
+        indexTemplates = inOrder(indexTemplates);
+        ingestPipelines = inOrder(ingestPipelines);
+        lifecyclePolicies = inOrder(lifecyclePolicies);
+        roles = inOrder(roles);
+        roleMappings = inOrder(roleMappings);
+        indices = inOrder(indices);
+        existing = existing == null ? Existing.Refuse : existing;
+        deletionPolicy = deletionPolicy == null ? DeletionPolicy.Retain : deletionPolicy;
+        dryRun = Boolean.TRUE.equals(dryRun);
+    }
+
+    private static Map<String, JsonNode> inOrder(Map<String, JsonNode> bodies) {
+        return bodies == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(bodies));
+    }
+}
