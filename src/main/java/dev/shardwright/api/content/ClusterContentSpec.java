@@ -2,7 +2,6 @@ package dev.shardwright.api.content;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
@@ -50,41 +49,41 @@ public record ClusterContentSpec(
         @JsonPropertyDescription(
                 "Persistent cluster settings, flat or nested. A setting that you remove here is reset. Settings that"
                         + " the operator needs for drains, restarts and awareness are refused.")
-        Map<String, JsonNode> clusterSettings,
+        Map<String, Object> clusterSettings,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription("Component templates by name, each with the body of PUT _component_template/<name>.")
-        Map<String, JsonNode> componentTemplates,
+        Map<String, Object> componentTemplates,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription("Index templates by name, each with the body of PUT _index_template/<name>.")
-        Map<String, JsonNode> indexTemplates,
+        Map<String, Object> indexTemplates,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription("Ingest pipelines by name, each with the body of PUT _ingest/pipeline/<name>.")
-        Map<String, JsonNode> ingestPipelines,
+        Map<String, Object> ingestPipelines,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription(
                 "ILM policies by name, each with the body of PUT _ilm/policy/<name>, or with the content of its "
                         + "field policy. A delete phase does not check that a snapshot has the index.")
-        Map<String, JsonNode> lifecyclePolicies,
+        Map<String, Object> lifecyclePolicies,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription(
                 "Roles by name, each with the body of PUT _security/role/<name>. Built-in roles, and those in "
                         + "spec.auth.roles of the ElasticCluster, are refused.")
-        Map<String, JsonNode> roles,
+        Map<String, Object> roles,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription("Role mappings by name, each with the body of PUT _security/role_mapping/<name>.")
-        Map<String, JsonNode> roleMappings,
+        Map<String, Object> roleMappings,
 
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription(
                 "Indices by name, each with the body of PUT <name>: settings, mappings and aliases. An index is "
                         + "created once. Later the operator only adds fields and aliases, and sets dynamic settings.")
-        Map<String, JsonNode> indices,
+        Map<String, Object> indices,
 
         @JsonPropertyDescription(
                 "What happens with an object or setting that exists and was not created by this resource. Refuse: it"
@@ -129,7 +128,7 @@ public record ClusterContentSpec(
         dryRun = Boolean.TRUE.equals(dryRun);
     }
 
-    private static Map<String, JsonNode> inOrder(Map<String, JsonNode> bodies) {
+    private static Map<String, Object> inOrder(Map<String, Object> bodies) {
         return bodies == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(bodies));
     }
 }
