@@ -257,12 +257,17 @@ public final class Cluster {
 
     /** Logs in as this user, and returns the type of the realm that knows the user. */
     public String logIn(String user, String password) {
-        String authority = namespace.secret(Names.httpCertificates(name), "ca.crt");
-        try (Elastic api = Elastic.of(this::pods, () -> new PodHttp(namespace, user, password, authority))) {
+        try (Elastic api = elasticAs(user, password)) {
             return api.get("/_security/_authenticate")
                     .at("/authentication_realm/type")
                     .asText();
         }
+    }
+
+    /** A client for another user than elastic with its generated password. */
+    public Elastic elasticAs(String user, String password) {
+        String authority = namespace.secret(Names.httpCertificates(name), "ca.crt");
+        return Elastic.of(this::pods, () -> new PodHttp(namespace, user, password, authority));
     }
 
     public void deletePod(String pod) {

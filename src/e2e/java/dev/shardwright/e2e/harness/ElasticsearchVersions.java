@@ -50,6 +50,11 @@ public final class ElasticsearchVersions {
         return major(newestFirst.getFirst().major() - 1);
     }
 
+    /** The major versions of this run, the newest first. */
+    public List<Integer> majors() {
+        return newestFirst.stream().map(ElasticVersion::major).distinct().toList();
+    }
+
     /** The newest version of this major version. Skips the test if there is none. */
     public String major(int major) {
         return newestFirst.stream()
