@@ -305,6 +305,21 @@ public enum ConditionReason implements Reason {
             "False",
             "a Secret of `secureSettings` is missing or empty. Nodes keep its settings",
             "create it again, or remove the entry"),
+    ElasticPasswordMissing(
+            CredentialsValid,
+            "False",
+            "the Secret of `auth.elasticUser` is missing or has no `password`. The user `elastic` keeps its password",
+            "create or correct it, or remove the field"),
+    ElasticPasswordInvalid(
+            CredentialsValid,
+            "False",
+            "the password in the Secret of `auth.elasticUser` cannot be used. The user `elastic` keeps its password",
+            "correct the Secret: the message says what is wrong"),
+    RoleNotEffective(
+            CredentialsValid,
+            "False",
+            "a role of `auth` does not exist, or Elasticsearch ignores its definition or cannot use it",
+            "define or correct [the role](users-and-certificates.md#roles-that-do-not-work) that the message names"),
 
     DisksFillUp(
             CapacityAtRisk,
