@@ -18,11 +18,11 @@ public record Auth(
 
         @Size(max = 100)
         @JsonPropertyDescription(
-                "Secrets with files of the file realm: the keys users (names and password hashes) and users_roles.")
+                "Secrets with files of Elasticsearch's file realm: the key users (lines name:hash), users_roles (lines role:user,user), or both.")
         List<SecretRef> userFiles,
 
         @JsonPropertyDescription(
-                "Your own Secret with the password of the user elastic, in the key password. Default: the operator generates one.")
+                "Your own Secret with the password of the user elastic, in the key password. The operator only reads it. Default: the operator generates a password in the Secret <cluster>-elastic-user.")
         SecretRef elasticUser,
 
         @Size(max = 500)

@@ -14,6 +14,7 @@ import dev.shardwright.cluster.security.OperatorRole;
 import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -36,6 +37,7 @@ record ClusterCredentials(
         ChildCaches caches,
         ClusterReferences references,
         CertificateWatch certificates,
+        RoleWatch roleWatch,
         ClusterDirectory directory,
         boolean reload)
         implements ReconcileSteps.CredentialsSource {
@@ -53,7 +55,7 @@ record ClusterCredentials(
                         named,
                         caches.own(Secret.class, cluster, Names.secureSettings(name)))
                 .keeping(AzureClients.in(seen.statefulSets()));
-        return manager.reconcile(
+        Credentials credentials = manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
@@ -63,6 +65,10 @@ record ClusterCredentials(
                 loadedCertificates(cluster, seen, now),
                 reload,
                 now);
+        return RoleChecks.of(cluster.getSpec().auth(), named)
+                .flatMap(checks -> roleWatch.warning(cluster, checks))
+                .map(credentials::withWarning)
+                .orElse(credentials);
     }
 
     /** The users that resources of other kinds have in the file realm. */
@@ -76,6 +82,9 @@ record ClusterCredentials(
         Set<OperatorRole> roles = EnumSet.noneOf(OperatorRole.class);
         if (repositories.any() || references.hasLifecycles(cluster)) {
             roles.add(OperatorRole.SNAPSHOTS);
+        }
+        if (references.hasContents(cluster)) {
+            roles.add(OperatorRole.CONTENT);
         }
         return roles;
     }

@@ -51,8 +51,9 @@ public final class UserSecrets implements AutoCloseable {
 
     private static Set<String> names(ElasticClusterSpec spec) {
         Set<String> names = new TreeSet<>();
-        Stream.of(spec.auth().users(), spec.auth().roles())
+        Stream.of(spec.auth().users(), spec.auth().roles(), spec.auth().userFiles())
                 .forEach(refs -> refs.stream().map(SecretRef::secretName).forEach(names::add));
+        Optional.ofNullable(spec.auth().elasticUser()).ifPresent(ref -> names.add(ref.secretName()));
         spec.secureSettings().forEach(ref -> names.add(ref.secretName()));
         Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
         return names;

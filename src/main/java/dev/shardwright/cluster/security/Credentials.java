@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The Secrets of a cluster.
@@ -48,6 +49,33 @@ public record Credentials(
 
     /** The user of the readiness probe in old versions. */
     public static final String PROBE_USER = "shardwright-probe";
+
+    /** The same with one more warning, after the others. */
+    public Credentials withWarning(Problem warning) {
+        return new Credentials(
+                secrets,
+                stored,
+                operatorPassword,
+                trustedCertificates,
+                pinnedCertificate,
+                secureSettingsGeneration,
+                secureSettingsChange,
+                certificates,
+                rotating,
+                problems,
+                Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+    }
+
+    /** Whether the stored Secret of this name had the desired content before this reconcile. */
+    public boolean isStored(String name) {
+        return secrets.stream()
+                .filter(secret -> secret.getMetadata().getName().equals(name))
+                .anyMatch(secret -> stored.apply(name)
+                        .map(Secret::getData)
+                        .filter(data ->
+                                data.entrySet().containsAll(secret.getData().entrySet()))
+                        .isPresent());
+    }
 
     /** Without the password, because this text may be written to a log. */
     @Override

@@ -7,7 +7,6 @@ import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,23 +66,15 @@ public final class CredentialsManager {
 
         List<Secret> secrets = new ArrayList<>(certificates.secrets());
         secure.secret().ifPresent(secrets::add);
-        UserManager users = new UserManager(cluster, existing, userSecrets, additions);
-        Secret elastic = users.generated(Names.elasticUser(name), Credentials.ELASTIC_USER);
-        Secret operator = users.generated(Names.operatorUser(name), Credentials.OPERATOR_USER);
-        Optional<Secret> probe = users.probe(running);
-        secrets.add(elastic);
-        secrets.add(operator);
-        probe.ifPresent(secrets::add);
-        try {
-            secrets.add(users.fileRealm(elastic, operator, probe));
-        } catch (InvalidCredentialsException e) {
-            problems.add(new Problem(ConditionReason.InvalidSpec, e.getMessage()));
-        }
+        UserManager.Result users = new UserManager(cluster, existing, userSecrets, additions).reconcile(running);
+        secrets.addAll(users.secrets());
+        problems.addAll(users.problems());
+        warnings.addAll(users.warnings());
         problems.addAll(taken(cluster, stored, secrets));
         return new Credentials(
                 List.copyOf(secrets),
                 stored,
-                SecretData.text(Optional.of(operator), "password").orElseThrow(),
+                users.operatorPassword(),
                 certificates.trusted(),
                 certificates.pinned(),
                 secure.generation(),

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  * @param roles roles.yml
  */
 public record FileRealm(String users, String usersRoles, String roles) {
+    static final String SUPERUSER_ROLE = "superuser";
+
     /** The role of the operator's own user: it may monitor and configure the cluster, but cannot read documents. */
     public static final String OPERATOR_ROLE = "shardwright_operator";
 
@@ -29,9 +31,11 @@ public record FileRealm(String users, String usersRoles, String roles) {
     public static FileRealm of(List<RealmUser> users, List<RoleDocument> roles) throws InvalidRealmException {
         Map<String, String> hashes = new TreeMap<>();
         Map<String, Collection<String>> members = new TreeMap<>();
+        // Elasticsearch merges the lines of a role. These have their own, so that the others show who has access.
+        Map<String, Collection<String>> checks = new TreeMap<>();
         for (RealmUser user : users) {
             RealmNames.check(user.name(), "the user name");
-            if (!PasswordHash.isOwnForm(user.passwordHash())) {
+            if (!HashFormats.isKnown(user.passwordHash())) {
                 throw new InvalidRealmException(
                         user.name(), "the password hash of user '" + user.name() + "' is damaged");
             }
@@ -40,15 +44,18 @@ public record FileRealm(String users, String usersRoles, String roles) {
             }
             for (String role : user.roles()) {
                 RealmNames.check(role, "a role name");
-                members.computeIfAbsent(role, r -> new TreeSet<>()).add(user.name());
+                (user.name().startsWith(RoleChecks.USER) ? checks : members)
+                        .computeIfAbsent(role, r -> new TreeSet<>())
+                        .add(user.name());
             }
         }
-        return new FileRealm(
-                lines(hashes),
-                lines(members.entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, e -> String.join(",", e.getValue()), (a, b) -> a, TreeMap::new))),
-                RoleFile.of(roles));
+        return new FileRealm(lines(hashes), memberLines(members) + memberLines(checks), RoleFile.of(roles));
+    }
+
+    private static String memberLines(Map<String, Collection<String>> members) {
+        Map<String, String> joined = new TreeMap<>();
+        members.forEach((role, users) -> joined.put(role, String.join(",", users)));
+        return lines(joined);
     }
 
     private static String lines(Map<String, String> entries) {
@@ -66,7 +73,7 @@ public record FileRealm(String users, String usersRoles, String roles) {
     /**
      * A user in Elasticsearch's file realm.
      *
-     * @param passwordHash the bcrypt hash, see {@link PasswordHash}
+     * @param passwordHash see {@link HashFormats}
      * @param roles the names of its roles
      */
     public record RealmUser(String name, String passwordHash, List<String> roles) {

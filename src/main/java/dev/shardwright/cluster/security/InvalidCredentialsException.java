@@ -1,14 +1,28 @@
 package dev.shardwright.cluster.security;
 
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.plan.Problem;
+
 /** A user or role in the spec is not valid. The message has the name of the field and contains no secret. */
 final class InvalidCredentialsException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final ConditionReason reason;
+
     InvalidCredentialsException(String message) {
+        this(ConditionReason.InvalidSpec, message);
+    }
+
+    InvalidCredentialsException(ConditionReason reason, String message) {
         super(message);
+        this.reason = reason;
     }
 
     static InvalidCredentialsException in(String secret, String problem) {
         return new InvalidCredentialsException("spec.auth: Secret " + secret + ": " + problem);
+    }
+
+    Problem problem() {
+        return new Problem(reason, getMessage());
     }
 }

@@ -55,7 +55,7 @@ public final class PasswordHash {
     }
 
     /** Whether a hash has the format of those that this class creates. */
-    static boolean isOwnForm(String hash) {
+    private static boolean isOwnForm(String hash) {
         return FORM.matcher(hash).matches();
     }
 

@@ -37,7 +37,7 @@ final class RealmHashes {
 
     /** The stored hash of a user, whatever its password is. */
     Optional<String> stored(String user) {
-        return Optional.ofNullable(stored.get(user)).filter(PasswordHash::isOwnForm);
+        return Optional.ofNullable(stored.get(user)).filter(HashFormats::isKnown);
     }
 
     /** The hash with which applications can already log in, if it is that of this password. */

@@ -37,6 +37,7 @@ final class RealmNames {
     static boolean isOwnRole(String name) {
         return name.equals(FileRealm.OPERATOR_ROLE)
                 || name.equals(FileRealm.PROBE_ROLE)
+                || name.equals(RoleChecks.ROLE)
                 || Arrays.stream(OperatorRole.values())
                         .anyMatch(role -> role.roleName().equals(name));
     }

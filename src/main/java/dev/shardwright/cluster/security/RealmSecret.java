@@ -4,29 +4,40 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.security.FileRealm.InvalidRealmException;
 import dev.shardwright.cluster.security.FileRealm.RealmUser;
 import dev.shardwright.cluster.security.FileRealm.RoleDocument;
+import dev.shardwright.cluster.security.UserFile.Member;
+import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The Secret with the files of the file realm. They are only created again when one of their sources has changed, and
  * each user keeps its hash while its password is the same.
  */
 final class RealmSecret {
-    private static final String USERS = "users";
-    private static final String USERS_ROLES = "users_roles";
+    private static final String USERS = UserFile.USERS;
+    private static final String USERS_ROLES = UserFile.USERS_ROLES;
     private static final String ROLES = "roles.yml";
 
     /** See {@link RealmHashes}. Elasticsearch does not read it. */
     private static final String DIGESTS = "digests";
+
+    /** The names of the users of other resources. Elasticsearch does not read it. */
+    private static final String ADDED = "added";
+
+    /** A Secret can have 1 MiB. */
+    private static final int LIMIT_KIB = 1000;
 
     private final ElasticCluster cluster;
     private final Optional<Secret> stored;
@@ -45,20 +56,75 @@ final class RealmSecret {
         this.digest = new KeyedDigest(key);
         List.of(USERS, USERS_ROLES, ROLES)
                 .forEach(file -> before.put(file, SecretData.text(stored, file).orElse("")));
-        SecretData.text(stored, DIGESTS).ifPresent(text -> before.put(DIGESTS, text));
+        List.of(DIGESTS, ADDED)
+                .forEach(file -> SecretData.text(stored, file).ifPresent(text -> before.put(file, text)));
         this.hashes = new RealmHashes(before.get(USERS), before.getOrDefault(DIGESTS, ""), digest);
+    }
+
+    /** Whether the stored realm has this user. */
+    boolean has(String user) {
+        return hashes.stored(user).isPresent();
+    }
+
+    /** Whether Elasticsearch would read something else from this Secret than from the stored one. */
+    boolean differsFrom(Secret other) {
+        return Stream.of(USERS, USERS_ROLES, ROLES)
+                .anyMatch(file -> !SecretData.text(Optional.of(other), file).equals(SecretData.text(stored, file)));
+    }
+
+    /**
+     * The users and roles that the stored realm has from an earlier spec, with the users that check these roles.
+     *
+     * @throws InvalidCredentialsException if there is no stored realm, or it is damaged
+     */
+    SpecUsers usersOfSpec() throws InvalidCredentialsException {
+        String name = Names.fileRealm(cluster.getMetadata().getName());
+        UserFile file = UserFile.parse(name, before.get(USERS), before.get(USERS_ROLES));
+        Map<String, List<String>> roles = file.members().stream()
+                .collect(Collectors.groupingBy(Member::user, Collectors.mapping(Member::role, Collectors.toList())));
+        Set<String> added = before.getOrDefault(ADDED, "").lines().collect(Collectors.toSet());
+        List<RealmUser> users = file.users().stream()
+                .filter(user -> !RealmNames.isOwnUser(user.name()) && !added.contains(user.name()))
+                // Realms of earlier releases do not list these as added.
+                .filter(user -> !user.name().startsWith(KibanaNames.USER_PREFIX))
+                .map(user -> new RealmUser(user.name(), user.hash(), roles.getOrDefault(user.name(), List.of())))
+                .toList();
+        try {
+            RoleDocument definitions = RoleFile.withoutOwn(new RoleDocument(name, before.get(ROLES)));
+            return new SpecUsers(List.of(), users, List.of(definitions), List.of());
+        } catch (InvalidRealmException e) {
+            throw InvalidCredentialsException.in(name, e.getMessage());
+        }
     }
 
     /**
      * The desired Secret.
      *
+     * @param own the users of the operator and of the spec
+     * @param added the users of other resources
+     * @param hashed the users of which only a hash is known
      * @throws InvalidCredentialsException if a user or a role is not valid
      */
-    Secret with(List<Login> logins, List<RoleDocument> roles) throws InvalidCredentialsException {
-        String sources = digest.of(text(logins) + "\n" + roles);
+    Secret with(List<Login> own, List<Login> added, List<RealmUser> hashed, List<RoleDocument> roles)
+            throws InvalidCredentialsException {
+        List<Login> logins = Stream.concat(own.stream(), added.stream()).toList();
+        String hashedText =
+                hashed.stream().map(user -> user + user.passwordHash()).collect(Collectors.joining());
+        String sources = digest.of(text(logins) + hashedText + "\n" + roles);
         boolean current = stored.flatMap(s -> Labels.annotation(s, Labels.SOURCES))
                 .equals(Optional.of(annotation(sources, before)));
-        Map<String, String> files = current ? before : render(logins, roles);
+        Map<String, String> files = current ? before : render(logins, hashed, roles);
+        if (!current && !added.isEmpty()) {
+            files.put(ADDED, added.stream().map(login -> login.name() + "\n").collect(Collectors.joining()));
+        }
+        long size = files.values().stream()
+                        .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
+                        .sum()
+                / 1024;
+        if (!current && size > LIMIT_KIB) {
+            throw new InvalidCredentialsException("spec.auth: all users and roles together have " + size
+                    + " KiB, but at most " + LIMIT_KIB + " KiB fit into a Secret: create some of them with the API");
+        }
         Secret realm =
                 SecretData.of(cluster, Names.fileRealm(cluster.getMetadata().getName()), files);
         realm.getMetadata().getAnnotations().put(Labels.SOURCES, annotation(sources, files));
@@ -83,9 +149,9 @@ final class RealmSecret {
                 + (kept.isEmpty() ? "" : kept.toString());
     }
 
-    private Map<String, String> render(List<Login> logins, List<RoleDocument> roles)
+    private Map<String, String> render(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> roles)
             throws InvalidCredentialsException {
-        List<RealmUser> users = new ArrayList<>();
+        List<RealmUser> users = new ArrayList<>(hashed);
         for (Login login : logins) {
             hash(login).ifPresent(hash -> users.add(new RealmUser(login.name(), hash, login.roles())));
         }

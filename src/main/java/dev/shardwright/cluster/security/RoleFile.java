@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * indented.
  */
 final class RoleFile {
-    private static final String OPERATOR = "the operator";
+    static final String OPERATOR = "the operator";
     private static final String OWN = """
             shardwright_operator:
               cluster: [monitor, manage]
@@ -65,6 +65,24 @@ final class RoleFile {
         for (RoleDocument document : documents) {
             add(document, roles);
         }
+        return text(roles);
+    }
+
+    /** The definitions in a document, by name. */
+    static Map<String, JsonNode> rolesIn(RoleDocument document) throws InvalidRealmException {
+        Map<String, JsonNode> roles = new TreeMap<>();
+        add(document, roles);
+        return roles;
+    }
+
+    /** A roles.yml without the roles that the operator adds by itself. */
+    static RoleDocument withoutOwn(RoleDocument document) throws InvalidRealmException {
+        Map<String, JsonNode> roles = rolesIn(document);
+        roles.keySet().removeIf(role -> RealmNames.isOwnRole(role) && !role.equals(RoleChecks.ROLE));
+        return new RoleDocument(document.source(), text(roles));
+    }
+
+    private static String text(Map<String, JsonNode> roles) {
         try {
             return WRITER.writeValueAsString(roles);
         } catch (JsonProcessingException e) {

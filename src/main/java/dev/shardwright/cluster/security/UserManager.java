@@ -1,125 +1,134 @@
 package dev.shardwright.cluster.security;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
-import dev.shardwright.cluster.resources.ReadinessProbe;
+import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.FileRealm.RoleDocument;
-import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Names;
-import dev.shardwright.kubernetes.secrets.Passwords;
-import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Manages the users: the built-in ones, the operator's own user, and those in the spec. */
+/** Manages the users for one reconcile: the operator's own, those in the spec, and those of other resources. */
 final class UserManager {
-    private static final String BASIC_AUTH = "kubernetes.io/basic-auth";
+    private static final List<String> SUPERUSER = List.of(FileRealm.SUPERUSER_ROLE);
 
     private final ElasticCluster cluster;
-    private final String name;
-    private final Function<String, Optional<Secret>> existing;
     private final Function<String, Optional<Secret>> userSecrets;
     private final RealmAdditions additions;
+    private final OwnUsers own;
+    private final RealmSecret realm;
+    private final List<Problem> problems = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
 
-    /** The passwords that were generated in this reconcile. */
-    private final Set<String> made = new HashSet<>();
+    /** @param secrets in the order in which they must be written */
+    record Result(List<Secret> secrets, String operatorPassword, List<Problem> problems, List<Problem> warnings) {
+        /** Without the password, because this text may be written to a log. */
+        @Override
+        public String toString() {
+            return "Result[" + secrets.size() + " secrets]";
+        }
+    }
 
-    /** Creates a manager for one reconcile. */
     UserManager(
             ElasticCluster cluster,
             Function<String, Optional<Secret>> existing,
             Function<String, Optional<Secret>> userSecrets,
             RealmAdditions additions) {
         this.cluster = cluster;
-        this.name = cluster.getMetadata().getName();
-        this.existing = existing;
         this.userSecrets = userSecrets;
         this.additions = additions;
+        this.own = new OwnUsers(cluster, existing);
+        this.realm = new RealmSecret(
+                cluster, existing.apply(Names.fileRealm(cluster.getMetadata().getName())), own.operatorPassword());
     }
 
-    /** The Secret with a generated password. An existing password is kept, also if a user has set it. */
-    Secret generated(String secret, String user) {
-        String password = passwordIn(existing.apply(secret));
-        Secret login = SecretData.of(cluster, secret, Map.of("username", user, "password", password));
-        login.setType(BASIC_AUTH);
-        return login;
-    }
+    /** @param running the versions with which nodes run or will be started */
+    Result reconcile(Set<String> running) {
+        Optional<SecretRef> supplied =
+                Optional.ofNullable(cluster.getSpec().auth().elasticUser());
+        Optional<Secret> generated = supplied.isPresent() ? Optional.empty() : Optional.of(own.elastic());
+        Login elastic = generated
+                .map(secret -> own.login(secret, SUPERUSER))
+                .orElseGet(() -> suppliedElastic(supplied.orElseThrow().secretName(), running));
+        Optional<Secret> probe = own.probe(running);
+        List<Login> logins = new ArrayList<>(List.of(elastic, own.login(own.operator(), operatorRoles())));
+        probe.ifPresent(secret -> logins.add(own.login(secret, List.of(FileRealm.PROBE_ROLE))));
+        Optional<Secret> files = files(logins);
 
-    private String passwordIn(Optional<Secret> stored) {
-        return SecretData.text(stored, "password").orElseGet(() -> {
-            String password = Passwords.generate();
-            made.add(password);
-            return password;
-        });
-    }
-
-    /**
-     * The Secret for the readiness probe: curl reads the password from a file, so that it is not in a command line. The
-     * Secret is kept until no node uses it, so that old nodes stay ready during an upgrade.
-     */
-    Optional<Secret> probe(Set<String> running) {
-        String secret = Names.probeUser(name);
-        Optional<Secret> stored = existing.apply(secret);
-        boolean wanted = ReadinessProbe.usesScript(cluster.getSpec().version());
-        boolean used = stored.isPresent() && running.stream().anyMatch(ReadinessProbe::usesScript);
-        if (!wanted && !used) {
-            return Optional.empty();
+        List<Secret> secrets = new ArrayList<>();
+        generated.ifPresent(secrets::add);
+        secrets.add(own.operator());
+        probe.ifPresent(secrets::add);
+        files.ifPresent(secrets::add);
+        // After the realm: until that is stored, the generated password is the one that works.
+        if (supplied.isPresent() && elastic.password().isPresent() && files.isPresent()) {
+            own.replacedElastic(elastic.secret()).ifPresent(secrets::add);
         }
-        String password = passwordIn(stored);
-        return Optional.of(SecretData.of(
-                cluster,
-                secret,
-                Map.of(
-                        "username",
-                        Credentials.PROBE_USER,
-                        "password",
-                        password,
-                        "curl",
-                        "user = \"" + Credentials.PROBE_USER + ":" + password + "\"\n")));
+        return new Result(secrets, own.operatorPassword(), problems, warnings);
     }
 
-    /**
-     * The Secret with the files of the file realm.
-     *
-     * @throws InvalidCredentialsException if a user or a role in the spec is not valid
-     */
-    Secret fileRealm(Secret elastic, Secret operator, Optional<Secret> probe) throws InvalidCredentialsException {
-        List<Login> logins = new ArrayList<>();
-        logins.add(own(elastic, Credentials.ELASTIC_USER, List.of("superuser")));
-        logins.add(own(operator, Credentials.OPERATOR_USER, operatorRoles()));
-        probe.ifPresent(secret -> logins.add(own(secret, Credentials.PROBE_USER, List.of(FileRealm.PROBE_ROLE))));
-        for (SecretRef ref : cluster.getSpec().auth().users()) {
-            logins.add(userIn(ref.secretName()));
-        }
-        Set<String> names = logins.stream().map(Login::name).collect(Collectors.toCollection(HashSet::new));
-        for (Login login : additions.logins()) {
-            if (login.problem().isEmpty() && names.add(login.name())) {
-                logins.add(login);
+    /** Without a valid password, a new cluster waits, and an existing one keeps what it has. */
+    private Login suppliedElastic(String secret, Set<String> running) {
+        try {
+            String password = ElasticPassword.in(cluster, userSecrets.apply(secret));
+            return Login.of(secret, Credentials.ELASTIC_USER, password, SUPERUSER, false);
+        } catch (InvalidCredentialsException e) {
+            ConditionReason reason = e.problem().reason();
+            if (realm.has(Credentials.ELASTIC_USER)) {
+                warnings.add(new Problem(reason, e.getMessage() + ". Until then the user elastic keeps its password"));
+            } else if (!running.isEmpty()) {
+                warnings.add(new Problem(reason, e.getMessage() + ". Until then the user elastic cannot log in"));
+            } else {
+                boolean missing = reason == ConditionReason.ElasticPasswordMissing;
+                problems.add(new Problem(
+                        missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec, e.getMessage()));
             }
+            return Login.kept(secret, Credentials.ELASTIC_USER, SUPERUSER);
         }
-        List<RoleDocument> roles = new ArrayList<>(RoleFile.definitions(additions.operatorRoles()));
-        for (SecretRef ref : cluster.getSpec().auth().roles()) {
-            roles.add(new RoleDocument(
-                    ref.secretName(),
-                    SecretData.text(userSecrets.apply(ref.secretName()), "roles.yml")
-                            .orElse("")));
-        }
-        return new RealmSecret(cluster, existing.apply(Names.fileRealm(name)), password(operator)).with(logins, roles);
     }
 
-    /** The source and the strength of a password that was stored before are unknown. */
-    private Login own(Secret secret, String user, List<String> roles) {
-        String password = password(secret);
-        return Login.of(secret.getMetadata().getName(), user, password, roles, made.contains(password));
+    /** The Secret of the realm; empty if the stored one must stay as it is. */
+    private Optional<Secret> files(List<Login> ownLogins) {
+        try {
+            SpecUsers spec = SpecUsers.of(cluster.getSpec().auth(), userSecrets);
+            return Optional.of(files(ownLogins, spec, RoleChecks.of(spec)));
+        } catch (InvalidCredentialsException e) {
+            problems.add(e.problem());
+            return withStoredUsers(ownLogins);
+        }
+    }
+
+    /** While the spec is not valid, its users stay as they are stored. Access that others have lost must still end. */
+    private Optional<Secret> withStoredUsers(List<Login> ownLogins) {
+        try {
+            return Optional.of(files(ownLogins, realm.usersOfSpec(), new RoleChecks(List.of())))
+                    .filter(realm::differsFrom);
+        } catch (InvalidCredentialsException e) {
+            return Optional.empty(); // there is no stored realm, or it is damaged
+        }
+    }
+
+    private Secret files(List<Login> ownLogins, SpecUsers spec, RoleChecks checks) throws InvalidCredentialsException {
+        List<Login> logins = new ArrayList<>(ownLogins);
+        logins.addAll(spec.logins());
+        List<RoleDocument> roles = new ArrayList<>(RoleFile.definitions(additions.operatorRoles()));
+        Set<String> names = new HashSet<>(spec.names());
+        if (!checks.roles().isEmpty()) {
+            roles.add(RoleChecks.DEFINITION);
+            own.logins(checks).stream().filter(login -> names.add(login.name())).forEach(logins::add);
+        }
+        roles.addAll(spec.roles());
+        List<Login> further = additions.logins().stream()
+                .filter(login -> login.problem().isEmpty() && names.add(login.name()))
+                .toList();
+        return realm.with(logins, further, spec.hashed(), roles);
     }
 
     private List<String> operatorRoles() {
@@ -127,26 +136,5 @@ final class UserManager {
                         Stream.of(FileRealm.OPERATOR_ROLE),
                         additions.operatorRoles().stream().sorted().map(OperatorRole::roleName))
                 .toList();
-    }
-
-    private Login userIn(String secretName) throws InvalidCredentialsException {
-        Optional<Secret> secret = userSecrets.apply(secretName);
-        String user = SecretData.text(secret, "username").orElse("").strip();
-        if (user.startsWith(KibanaNames.USER_PREFIX)) {
-            throw InvalidCredentialsException.in(
-                    secretName,
-                    "names that begin with " + KibanaNames.USER_PREFIX
-                            + " are reserved for the users of Kibanas: use another name");
-        }
-        List<String> roles = Arrays.stream(
-                        SecretData.text(secret, "roles").orElse("").split(",", -1))
-                .map(String::strip)
-                .filter(role -> !role.isEmpty())
-                .toList();
-        return Login.of(secretName, user, SecretData.text(secret, "password").orElse(""), roles, false);
-    }
-
-    private static String password(Secret secret) {
-        return SecretData.text(Optional.of(secret), "password").orElse("");
     }
 }

@@ -1,0 +1,174 @@
+package dev.shardwright.cluster.security;
+
+import dev.shardwright.api.Auth;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.Copies;
+import dev.shardwright.api.SecretRef;
+import dev.shardwright.cluster.security.FileRealm.RealmUser;
+import dev.shardwright.cluster.security.FileRealm.RoleDocument;
+import dev.shardwright.cluster.security.UserFile.Member;
+import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The users and roles of {@code spec.auth}.
+ *
+ * @param logins the users with a password
+ * @param hashed the users of which only a hash is known
+ * @param assignments which Secret gives which role to which of these users
+ */
+record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> roles, List<Assignment> assignments) {
+    private static final String RESERVED_PREFIX = "shardwright-";
+
+    record Assignment(String role, String user, String secret) {}
+
+    /**
+     * Reads the Secrets. A user file can give roles to every user of the spec. Other names in it are left out, so that it
+     * cannot add roles to the user of another resource.
+     *
+     * @throws InvalidCredentialsException if a user file or the name of a user is not valid
+     */
+    static SpecUsers of(Auth auth, Function<String, Optional<Secret>> secrets) throws InvalidCredentialsException {
+        List<UserFile> files = new ArrayList<>();
+        for (SecretRef ref : auth.userFiles()) {
+            files.add(fileIn(ref.secretName(), secrets.apply(ref.secretName())));
+        }
+        Map<String, List<Member>> members = members(files);
+        List<Assignment> assignments = new ArrayList<>();
+        List<Login> logins = new ArrayList<>();
+        for (SecretRef ref : auth.users()) {
+            Optional<Secret> secret = secrets.apply(ref.secretName());
+            String user = userIn(ref.secretName(), secret);
+            List<Assignment> given = new ArrayList<>();
+            UserFile.names(text(secret, "roles"))
+                    .forEach(role -> given.add(new Assignment(role, user, ref.secretName())));
+            given.addAll(assignments(members, user));
+            assignments.addAll(given);
+            logins.add(Login.of(ref.secretName(), user, text(secret, "password"), roles(given), false));
+        }
+        List<RealmUser> hashed = new ArrayList<>();
+        for (UserFile.User user : distinctUsers(files, logins)) {
+            List<Assignment> given = assignments(members, user.name());
+            assignments.addAll(given);
+            hashed.add(new RealmUser(user.name(), user.hash(), roles(given)));
+        }
+        List<RoleDocument> roles = auth.roles().stream()
+                .map(ref -> new RoleDocument(ref.secretName(), text(secrets.apply(ref.secretName()), "roles.yml")))
+                .toList();
+        return new SpecUsers(logins, hashed, roles, assignments);
+    }
+
+    Set<String> names() {
+        return Stream.concat(logins.stream().map(Login::name), hashed.stream().map(RealmUser::name))
+                .collect(Collectors.toSet());
+    }
+
+    private static String userIn(String secretName, Optional<Secret> secret) throws InvalidCredentialsException {
+        String user = text(secret, "username").strip();
+        if (user.startsWith(KibanaNames.USER_PREFIX)) {
+            throw InvalidCredentialsException.in(
+                    secretName,
+                    "names that begin with " + KibanaNames.USER_PREFIX
+                            + " are reserved for the users of Kibanas: use another name");
+        }
+        if (user.equals(Credentials.ELASTIC_USER)) {
+            throw InvalidCredentialsException.in(
+                    secretName, "the user 'elastic' is defined twice: set its password with spec.auth.elasticUser");
+        }
+        return user;
+    }
+
+    private static UserFile fileIn(String name, Optional<Secret> secret) throws InvalidCredentialsException {
+        if (secret.isEmpty()) {
+            throw missing("there is no Secret " + name + " in this namespace: create it or remove the entry");
+        }
+        if (Collections.disjoint(
+                Copies.of(secret.get().getData()).keySet(), Set.of(UserFile.USERS, UserFile.USERS_ROLES))) {
+            throw missing("Secret " + name + " has neither the key users nor users_roles: add one or remove the entry");
+        }
+        return UserFile.parse(name, text(secret, UserFile.USERS), text(secret, UserFile.USERS_ROLES));
+    }
+
+    private static InvalidCredentialsException missing(String message) {
+        return new InvalidCredentialsException(ConditionReason.SecretMissing, "spec.auth.userFiles: " + message);
+    }
+
+    /** By user. */
+    private static Map<String, List<Member>> members(List<UserFile> files) throws InvalidCredentialsException {
+        Map<String, List<Member>> members = new HashMap<>();
+        for (Member member :
+                files.stream().flatMap(file -> file.members().stream()).toList()) {
+            if (RealmNames.isOwnRole(member.role())) {
+                throw member.place()
+                        .invalid("the role " + member.role() + " is reserved for the operator: remove the line");
+            }
+            if (member.user().startsWith(RESERVED_PREFIX)) {
+                throw reserved(member.place());
+            }
+            members.computeIfAbsent(member.user(), user -> new ArrayList<>()).add(member);
+        }
+        return members;
+    }
+
+    /** The same line can be in several files. With two different hashes, one password would not work. */
+    private static List<UserFile.User> distinctUsers(List<UserFile> files, List<Login> logins)
+            throws InvalidCredentialsException {
+        Map<String, String> withPassword = new HashMap<>();
+        logins.forEach(login -> withPassword.put(login.name(), login.secret()));
+        Map<String, UserFile.User> users = new TreeMap<>();
+        for (UserFile.User user :
+                files.stream().flatMap(file -> file.users().stream()).toList()) {
+            if (user.name().equals(Credentials.ELASTIC_USER)) {
+                throw user.place()
+                        .invalid("the operator defines the user elastic: remove the line, and set its password"
+                                + " with spec.auth.elasticUser");
+            }
+            if (user.name().startsWith(RESERVED_PREFIX)) {
+                throw reserved(user.place());
+            }
+            if (withPassword.containsKey(user.name())) {
+                throw twice(user, "Secret " + withPassword.get(user.name()));
+            }
+            UserFile.User first = users.putIfAbsent(user.name(), user);
+            if (first != null && !first.hash().equals(user.hash())) {
+                throw twice(user, first.place().describe());
+            }
+        }
+        return List.copyOf(users.values());
+    }
+
+    private static InvalidCredentialsException reserved(UserFile.Place place) {
+        return place.invalid("user names that begin with " + RESERVED_PREFIX + " are reserved: use another name");
+    }
+
+    private static InvalidCredentialsException twice(UserFile.User user, String other) {
+        return user.place().invalid("this user is also defined in " + other + ": remove one of them");
+    }
+
+    private static List<Assignment> assignments(Map<String, List<Member>> members, String user) {
+        return members.getOrDefault(user, List.of()).stream()
+                .map(member ->
+                        new Assignment(member.role(), user, member.place().secret()))
+                .toList();
+    }
+
+    private static List<String> roles(List<Assignment> assignments) {
+        return assignments.stream().map(Assignment::role).toList();
+    }
+
+    private static String text(Optional<Secret> secret, String key) {
+        return SecretData.text(secret, key).orElse("");
+    }
+}
