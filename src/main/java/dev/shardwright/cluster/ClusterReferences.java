@@ -1,6 +1,7 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -18,16 +19,18 @@ final class ClusterReferences {
     private final ClusterResources<SnapshotRepository> repositories;
     private final ClusterResources<Kibana> kibanas;
     private final ClusterResources<IndexLifecycle> lifecycles;
+    private final ClusterResources<ClusterContent> contents;
 
     /** Creates the caches; the framework starts them. */
     ClusterReferences(EventSourceContext<ElasticCluster> context) {
         repositories = new ClusterResources<>(SnapshotRepository.class, context);
         kibanas = new ClusterResources<>(Kibana.class, context);
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
+        contents = new ClusterResources<>(ClusterContent.class, context);
     }
 
     List<EventSource<?, ElasticCluster>> sources() {
-        return List.of(repositories.source(), kibanas.source(), lifecycles.source());
+        return List.of(repositories.source(), kibanas.source(), lifecycles.source(), contents.source());
     }
 
     /** By priority. */
@@ -41,6 +44,11 @@ final class ClusterReferences {
 
     boolean hasLifecycles(ElasticCluster cluster) {
         return !lifecycles.of(cluster).isEmpty();
+    }
+
+    /** One that is being deleted counts, because its objects may have to be removed. */
+    boolean hasContents(ElasticCluster cluster) {
+        return !contents.of(cluster).isEmpty();
     }
 
     /** The Secrets of its repositories and Kibanas. */

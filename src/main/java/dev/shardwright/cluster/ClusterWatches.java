@@ -14,6 +14,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.SecureSettingsReload;
 import dev.shardwright.cluster.plan.UpgradeRule;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
@@ -22,6 +23,7 @@ import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.upgrade.UpgradeFactsReader;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.cache.Children;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The background work for clusters after a reconcile: requests to Elasticsearch and to single nodes. */
 final class ClusterWatches implements ReconcileSteps.Background {
@@ -40,6 +43,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
     private final ElasticsearchMonitor monitor;
     private final CertificateWatch certificates;
     private final UpgradeWatch upgrades;
+    private final RoleWatch roles;
     private final Optional<SecureSettingsLoader> loader;
     private final Children children;
     private final ClusterDirectory directory;
@@ -54,12 +58,14 @@ final class ClusterWatches implements ReconcileSteps.Background {
             ElasticsearchMonitor monitor,
             CertificateWatch certificates,
             UpgradeWatch upgrades,
+            RoleWatch roles,
             Optional<SecureSettingsLoader> loader,
             Children children,
             ClusterDirectory directory) {
         this.monitor = monitor;
         this.certificates = certificates;
         this.upgrades = upgrades;
+        this.roles = roles;
         this.loader = loader;
         this.children = children;
         this.directory = directory;
@@ -70,7 +76,28 @@ final class ClusterWatches implements ReconcileSteps.Background {
         followElasticsearch(cluster, result, mode);
         followCertificates(cluster, result);
         loader.ifPresent(l -> loadSecureSettings(l, cluster, result));
-        return followUpgrade(cluster, result);
+        return Stream.of(followUpgrade(cluster, result), followRoles(cluster, result))
+                .flatMap(Optional::stream)
+                .min(Duration::compareTo);
+    }
+
+    /** A write of the realm, and the first answer of the cluster, cause another reconcile. */
+    private Optional<Duration> followRoles(ElasticCluster cluster, ReconcileResult result) {
+        ResourceID id = ResourceID.fromResource(cluster);
+        Optional<RoleChecks> checks = RoleChecks.of(
+                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
+        if (checks.isEmpty() || checks.get().roles().isEmpty()) {
+            roles.forget(id);
+            return Optional.empty();
+        }
+        Credentials credentials = result.credentials();
+        if (!credentials.isStored(Names.fileRealm(id.getName()))
+                || result.seen().elasticsearch().known().isEmpty()
+                || result.seen().pods().isEmpty()) {
+            return Optional.empty();
+        }
+        return SecretData.text(credentials.stored().apply(Names.operatorUser(id.getName())), RoleChecks.PASSWORD)
+                .map(password -> roles.follow(id, checks.get(), new RoleRequests(target(cluster, result), password)));
     }
 
     /** While an upgrade is checked, users change what prevents it, and no event reports that. */
@@ -89,6 +116,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
         monitor.forget(id);
         certificates.forget(id);
         upgrades.forget(id);
+        roles.forget(id);
         directory.forget(id);
     }
 

@@ -76,6 +76,7 @@ final class ClusterWiring implements AutoCloseable {
         CertificateWatch certificates =
                 new CertificateWatch(clock, BackgroundReads.threads("certificate-watch"), changed);
         UpgradeWatch upgrades = new UpgradeWatch(clock, BackgroundReads.threads("upgrade-watch"), changed);
+        RoleWatch roles = new RoleWatch(clock, BackgroundReads.threads("role-watch"), changed);
         ExternalState externalState = new WatchedExternalState(
                 creationFailures, events, userSecrets, kubernetesNodes, volumeHosts, monitor, upgrades);
 
@@ -84,7 +85,7 @@ final class ClusterWiring implements AutoCloseable {
                 ? Optional.of(new SecureSettingsLoader(
                         new ClientPodShell(client), api, BackgroundReads.threads("secure-settings"), clock))
                 : Optional.empty();
-        watches = new ClusterWatches(monitor, certificates, upgrades, loader, caches, directory);
+        watches = new ClusterWatches(monitor, certificates, upgrades, roles, loader, caches, directory);
         applier = new Applier(api, caches);
         PendingDeletions deletions = new PendingDeletions();
         PlanExecutor executor = new PlanExecutor(
@@ -98,7 +99,8 @@ final class ClusterWiring implements AutoCloseable {
                 new Observer(caches, externalState, deletions),
                 new LabelRepair(api, caches),
                 references::repositories,
-                new ClusterCredentials(caches, references, certificates, directory, settings.reloadSecureSettings()),
+                new ClusterCredentials(
+                        caches, references, certificates, roles, directory, settings.reloadSecureSettings()),
                 executor,
                 watches);
         reconciliation = new Reconciliation(steps, this::plan);

@@ -85,7 +85,17 @@ public final class Ownership {
         String consent = "If an earlier ElasticCluster of this name left it, take it over with the annotation "
                 + Labels.ADOPT_ORPHANS + ": \"true\" on this ElasticCluster. Otherwise ";
         return objects + ": already exists and is not owned by this " + kind + ". " + (orphaned ? consent : "To fix: ")
-                + "delete or rename it, or give the " + kind + " another name";
+                + "delete or rename it, or give the " + kind + " another name" + elasticPasswordHint(owner, objects);
+    }
+
+    private static String elasticPasswordHint(HasMetadata owner, String objects) {
+        String secret = Names.elasticUser(owner.getMetadata().getName());
+        boolean named = objects.startsWith("Secret ")
+                && List.of(objects.split(",? ", -1)).contains(secret);
+        return owner instanceof ElasticCluster && named
+                ? ". To use the password in " + secret
+                        + " for the user elastic, set spec.auth.elasticUser.secretName to it"
+                : "";
     }
 
     /**

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
@@ -69,6 +70,28 @@ public final class KubernetesActions {
     /** Deletes one of the operator's own objects, if it exists in the version that the cache has. */
     <T extends HasMetadata> List<ApplyFailure> delete(ElasticCluster cluster, Class<T> kind, String name) {
         return caches.own(kind, cluster, name).map(this::delete).orElse(List.of());
+    }
+
+    /**
+     * Gives a Secret of the cluster to the user: it keeps its content, and loses the operator's labels and its owner. The
+     * version is a precondition, because the user may change the content at the same moment.
+     */
+    List<ApplyFailure> release(ElasticCluster cluster, String secret) {
+        Optional<Secret> own = caches.own(Secret.class, cluster, secret).filter(s -> Ownership.by(cluster, s));
+        try {
+            own.ifPresent(stored -> api.apply(new SecretBuilder()
+                    .withNewMetadata()
+                    .withNamespace(stored.getMetadata().getNamespace())
+                    .withName(secret)
+                    .withResourceVersion(stored.getMetadata().getResourceVersion())
+                    .endMetadata()
+                    .withType(stored.getType())
+                    .withData(stored.getData())
+                    .build()));
+            return List.of();
+        } catch (KubernetesClientException e) {
+            return List.of(ApiErrors.failure("Secret " + secret, e));
+        }
     }
 
     /** The operator's own objects of a kind, from the cache. */

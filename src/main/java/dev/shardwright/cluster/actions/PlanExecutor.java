@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.SecretRef;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
@@ -9,6 +10,7 @@ import dev.shardwright.cluster.resources.ChildObject.Writer;
 import dev.shardwright.cluster.resources.ChildObjects;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.apply.DesiredObject;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
@@ -186,6 +188,10 @@ public final class PlanExecutor {
                 failures.add(failure.get());
                 return;
             }
+        }
+        String generated = Names.elasticUser(cluster.getMetadata().getName());
+        if (new SecretRef(generated).equals(cluster.getSpec().auth().elasticUser())) {
+            failures.addAll(actions.release(cluster, generated));
         }
     }
 
