@@ -50,13 +50,15 @@ spec:
             spec:
               properties:
                 auth:
-                  description: Additional users and roles. The password of the built-in
-                    user elastic is in the Secret <cluster>-elastic-user.
+                  description: "Additional users and roles. The password of the built-in\
+                    \ user elastic is in the Secret <cluster>-elastic-user, unless\
+                    \ elasticUser names another one."
                   properties:
                     elasticUser:
                       description: "Your own Secret with the password of the user\
-                        \ elastic, in the key password. Default: the operator generates\
-                        \ one."
+                        \ elastic, in the key password. The operator only reads it.\
+                        \ Default: the operator generates a password in the Secret\
+                        \ <cluster>-elastic-user."
                       properties:
                         secretName:
                           description: Name of a Secret in the namespace of the cluster.
@@ -113,8 +115,9 @@ spec:
                       x-kubernetes-list-map-keys:
                         - secretName
                     userFiles:
-                      description: "Secrets with files of the file realm: the keys\
-                        \ users (names and password hashes) and users_roles."
+                      description: "Secrets with files of Elasticsearch's file realm:\
+                        \ the key users (lines name:hash), users_roles (lines role:user,user),\
+                        \ or both."
                       items:
                         properties:
                           secretName:

@@ -85,7 +85,7 @@ public record ElasticClusterSpec(
 
         @JsonPropertyDescription(
                 "Additional users and roles. The password of the built-in user elastic is in the Secret"
-                        + " <cluster>-elastic-user.")
+                        + " <cluster>-elastic-user, unless elasticUser names another one.")
         Auth auth,
 
         @Size(max = 100)

@@ -272,6 +272,22 @@ class KubectlPluginTest {
     }
 
     @Test
+    void connectUsesThePasswordThatTheSpecNames() throws IOException {
+        useKubectl(RECORDING_KUBECTL);
+        create(CLUSTER.formatted("es")
+                .replaceFirst("(?m)^spec:\n", "spec:\n  auth: {elasticUser: {secretName: vault}}\n"));
+        secret("es-http-certs", Map.of("ca.crt", "authority"));
+        secret("vault", Map.of("password", PASSWORD + "\r\n"));
+
+        assertThat(plugin("connect", "es").output() + Files.readString(folder.resolve("arguments")))
+                .doesNotContain("s3cret");
+
+        assertThat(Files.readString(folder.resolve("kept/password"))).isEqualTo(PASSWORD + "\n");
+        assertThat(Files.readString(folder.resolve("kept/curl")))
+                .contains("user = \"elastic:s3cret \\\"quoted\\\" \\\\ $HOME\"\n");
+    }
+
+    @Test
     void consoleOpensTheBrowserOfADesktop() throws IOException {
         useKubectl("""
                 #!/bin/bash

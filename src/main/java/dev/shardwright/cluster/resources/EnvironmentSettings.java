@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class EnvironmentSettings {
     private static final String PREFIX = "ES_SETTING_";
     private static final String PASSWORD =
-            "the password of the user elastic is in the Secret <cluster>-elastic-user: change it there";
+            "the password of the user elastic is in the Secret <cluster>-elastic-user: change it there, or name your own Secret in spec.auth.elasticUser";
 
     private static final Map<String, String> VARIABLES = Map.of(
             "ES_PATH_CONF",

@@ -197,9 +197,10 @@ record SecureSettings(
         if (key.equals("bootstrap.password")) {
             return accepted
                     ? Optional.empty()
-                    : Optional.of("the key " + key + " of Secret " + source
-                            + " has no effect: remove it, and change the password"
-                            + " of the user elastic in the Secret <cluster>-elastic-user");
+                    : Optional.of(
+                            "the key " + key + " of Secret " + source
+                                    + " has no effect: remove it, and change the password"
+                                    + " of the user elastic in the Secret <cluster>-elastic-user, or with spec.auth.elasticUser");
         }
         // Passwords of TLS keys and similar secrets are keystore entries; normal settings are not.
         Optional<String> owned = key.contains("secure_") ? Optional.empty() : OwnedSettings.why(key, true);
