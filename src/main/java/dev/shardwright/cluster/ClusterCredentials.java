@@ -8,12 +8,21 @@ import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.security.KibanaLogins;
+import dev.shardwright.cluster.security.Login;
+import dev.shardwright.cluster.security.OperatorRole;
+import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +37,7 @@ record ClusterCredentials(
         ChildCaches caches,
         ClusterReferences references,
         CertificateWatch certificates,
+        RoleWatch roleWatch,
         ClusterDirectory directory,
         boolean reload)
         implements ReconcileSteps.CredentialsSource {
@@ -39,22 +49,44 @@ record ClusterCredentials(
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
         IdentitySupport support = IdentitySupport.of(cluster, seen);
-        return manager.reconcile(
+        RepositoryNeeds repositories = RepositoryKeys.of(
+                        references.repositories(cluster),
+                        repository -> support.allowsKeys(repository, seen.versions()),
+                        named,
+                        caches.own(Secret.class, cluster, Names.secureSettings(name)))
+                .keeping(AzureClients.in(seen.statefulSets()));
+        Credentials credentials = manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
-                RepositoryKeys.of(
-                                references.repositories(cluster),
-                                repository -> support.allowsKeys(repository, seen.versions()),
-                                named,
-                                caches.own(Secret.class, cluster, Names.secureSettings(name)))
-                        .keeping(AzureClients.in(seen.statefulSets()))
-                        .orIndices(references.hasLifecycles(cluster)),
-                references.kibanas(cluster),
+                repositories,
+                new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
                 seen.versions(),
                 loadedCertificates(cluster, seen, now),
                 reload,
                 now);
+        return RoleChecks.of(cluster.getSpec().auth(), named)
+                .flatMap(checks -> roleWatch.warning(cluster, checks))
+                .map(credentials::withWarning)
+                .orElse(credentials);
+    }
+
+    /** The users that resources of other kinds have in the file realm. */
+    private List<Login> logins(ElasticCluster cluster, Function<String, Optional<Secret>> secrets) {
+        List<Login> logins = new ArrayList<>();
+        references.kibanas(cluster).forEach(kibana -> logins.addAll(KibanaLogins.of(kibana, secrets)));
+        return logins;
+    }
+
+    private Set<OperatorRole> operatorRoles(ElasticCluster cluster, RepositoryNeeds repositories) {
+        Set<OperatorRole> roles = EnumSet.noneOf(OperatorRole.class);
+        if (repositories.any() || references.hasLifecycles(cluster)) {
+            roles.add(OperatorRole.SNAPSHOTS);
+        }
+        if (references.hasContents(cluster)) {
+            roles.add(OperatorRole.CONTENT);
+        }
+        return roles;
     }
 
     /** What the nodes and the Kibanas have loaded; empty if nothing is known. */

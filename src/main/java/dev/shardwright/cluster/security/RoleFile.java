@@ -16,6 +16,7 @@ import dev.shardwright.cluster.security.FileRealm.RoleDocument;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -24,7 +25,7 @@ import java.util.TreeMap;
  * indented.
  */
 final class RoleFile {
-    private static final String OPERATOR = "the operator";
+    static final String OPERATOR = "the operator";
     private static final String OWN = """
             shardwright_operator:
               cluster: [monitor, manage]
@@ -34,11 +35,7 @@ final class RoleFile {
                 allow_restricted_indices: true
             shardwright_probe:
               cluster: [monitor]
-            shardwright_snapshots:
-              indices:
-              - names: ['*']
-                privileges: [read, manage]
-            """;
+            """ + OperatorRole.SNAPSHOTS.yaml();
 
     private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -50,12 +47,42 @@ final class RoleFile {
 
     private RoleFile() {}
 
+    /**
+     * The definitions of further roles of the operator. Every realm has that for snapshots. The others are only defined
+     * while they are used, so that realms do not change when the operator gets a new one.
+     */
+    static List<RoleDocument> definitions(Set<OperatorRole> roles) {
+        return roles.stream()
+                .filter(role -> role != OperatorRole.SNAPSHOTS)
+                .sorted()
+                .map(role -> new RoleDocument(OPERATOR, role.yaml()))
+                .toList();
+    }
+
     static String of(List<RoleDocument> documents) throws InvalidRealmException {
         Map<String, JsonNode> roles = new TreeMap<>();
         add(new RoleDocument(OPERATOR, OWN), roles);
         for (RoleDocument document : documents) {
             add(document, roles);
         }
+        return text(roles);
+    }
+
+    /** The definitions in a document, by name. */
+    static Map<String, JsonNode> rolesIn(RoleDocument document) throws InvalidRealmException {
+        Map<String, JsonNode> roles = new TreeMap<>();
+        add(document, roles);
+        return roles;
+    }
+
+    /** A roles.yml without the roles that the operator adds by itself. */
+    static RoleDocument withoutOwn(RoleDocument document) throws InvalidRealmException {
+        Map<String, JsonNode> roles = rolesIn(document);
+        roles.keySet().removeIf(role -> RealmNames.isOwnRole(role) && !role.equals(RoleChecks.ROLE));
+        return new RoleDocument(document.source(), text(roles));
+    }
+
+    private static String text(Map<String, JsonNode> roles) {
         try {
             return WRITER.writeValueAsString(roles);
         } catch (JsonProcessingException e) {
