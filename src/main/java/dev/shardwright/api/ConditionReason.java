@@ -289,6 +289,12 @@ public enum ConditionReason implements Reason {
             "False",
             "a certificate authority in `<cluster>-ca` has expired: no certificate can be renewed",
             "delete the Secrets that the message names: the operator creates new ones"),
+    TrustedAuthorityUnusable(
+            CredentialsValid,
+            "False",
+            "a ConfigMap or Secret of `transport.trustedCAs` or `http.tls.clientCAs` is missing or not valid. Nodes keep"
+                    + " trusting its last valid content",
+            "correct it or remove the entry: the message says what is wrong"),
     HttpCertificateMissing(
             CredentialsValid,
             "False",

@@ -29,6 +29,14 @@ final class Pem {
                 + "\n-----END " + type + "-----\n";
     }
 
+    static String of(X509Certificate certificate) {
+        try {
+            return block("CERTIFICATE", certificate.getEncoded());
+        } catch (CertificateException e) {
+            throw new IllegalStateException("a certificate that was read cannot be written", e);
+        }
+    }
+
     /** All certificates in the text, in their order. Empty if a part of the text is not valid. */
     static List<X509Certificate> certificates(String pem) {
         JcaX509CertificateConverter converter = new JcaX509CertificateConverter();

@@ -5,11 +5,13 @@ import dev.shardwright.cluster.observation.CertificateWatch;
 import dev.shardwright.cluster.observation.ChildCaches;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
+import dev.shardwright.cluster.observation.UserSecrets;
 import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -26,6 +28,7 @@ import java.util.function.Function;
  */
 record ClusterCredentials(
         ChildCaches caches,
+        UserSecrets userObjects,
         ClusterReferences references,
         CertificateWatch certificates,
         ClusterDirectory directory,
@@ -38,11 +41,13 @@ record ClusterCredentials(
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
+        Map<String, Optional<ConfigMap>> configMaps = userObjects.configMaps(cluster);
         IdentitySupport support = IdentitySupport.of(cluster, seen);
         return manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
+                configMap -> configMaps.getOrDefault(configMap, Optional.empty()),
                 RepositoryKeys.of(
                                 references.repositories(cluster),
                                 repository -> support.allowsKeys(repository, seen.versions()),

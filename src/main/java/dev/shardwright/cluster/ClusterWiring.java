@@ -98,7 +98,8 @@ final class ClusterWiring implements AutoCloseable {
                 new Observer(caches, externalState, deletions),
                 new LabelRepair(api, caches),
                 references::repositories,
-                new ClusterCredentials(caches, references, certificates, directory, settings.reloadSecureSettings()),
+                new ClusterCredentials(
+                        caches, userSecrets, references, certificates, directory, settings.reloadSecureSettings()),
                 executor,
                 watches);
         reconciliation = new Reconciliation(steps, this::plan);

@@ -91,6 +91,16 @@ public final class Names {
         return cluster + "-transport-certs";
     }
 
+    /** The Secret with only the cluster's own authorities of the transport port (ca.crt), for other clusters. */
+    public static String transportAuthority(String cluster) {
+        return cluster + "-transport-authority";
+    }
+
+    /** The Secret with the certificate and key for clients of the HTTP port. */
+    public static String clientCertificate(String cluster) {
+        return cluster + "-client-certificate";
+    }
+
     /** The Secret with the password of the user elastic. */
     public static String elasticUser(String cluster) {
         return cluster + "-elastic-user";

@@ -12,6 +12,8 @@ import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RotationContext.Leaf;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,11 +27,13 @@ import java.util.function.Function;
 final class CertificateManager {
     private final ElasticCluster cluster;
     private final HttpTls tls;
-    private final Function<String, Optional<Secret>> userSecrets;
+    private final AuthoritySources sources;
     private final CertificateChecks checks;
     private final Instant now;
     private final Optional<Secret> authoritiesSecret;
     private final StoredCertificate transport;
+    private final AddedAuthorities trustedCAs;
+    private final boolean published;
     private final StoredCertificate http;
     private final List<Problem> warnings = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
@@ -38,17 +42,22 @@ final class CertificateManager {
             ElasticCluster cluster,
             Function<String, Optional<Secret>> existing,
             Function<String, Optional<Secret>> userSecrets,
+            Function<String, Optional<ConfigMap>> userConfigMaps,
             CertificateChecks checks,
             Instant now) {
         String name = cluster.getMetadata().getName();
         this.cluster = cluster;
         this.tls = cluster.getSpec().http().tls();
-        this.userSecrets = userSecrets;
+        this.sources = new AuthoritySources(userSecrets, userConfigMaps);
         this.checks = checks;
         this.now = now;
         this.authoritiesSecret = existing.apply(Names.authorities(name));
-        this.transport = StoredCertificate.of(
-                Names.transportCertificates(name), existing.apply(Names.transportCertificates(name)));
+        Optional<Secret> transportSecret = existing.apply(Names.transportCertificates(name));
+        StoredCertificate mounted = StoredCertificate.of(Names.transportCertificates(name), transportSecret);
+        this.trustedCAs = AddedAuthorities.in(transportSecret, "ca.crt");
+        // Everything but the Secret that nodes mount has only the cluster's own authorities.
+        this.transport = mounted.trusting(mounted.trust().map(trustedCAs::without));
+        this.published = existing.apply(Names.transportAuthority(name)).isPresent();
         this.http = StoredCertificate.of(Names.httpCertificates(name), existing.apply(Names.httpCertificates(name)));
     }
 
@@ -135,8 +144,9 @@ final class CertificateManager {
             boolean rotating) {
         List<Secret> secrets = new ArrayList<>();
         authorities.ifPresent(secrets::add);
-        newTransport.filter(StoredCertificate::isUsable).ifPresent(c -> secrets.add(c.secret(cluster)));
+        newTransport.filter(StoredCertificate::isUsable).ifPresent(c -> secrets.add(transportSecret(c)));
         newHttp.filter(StoredCertificate::isUsable).ifPresent(c -> secrets.add(c.secret(cluster)));
+        newTransport.flatMap(this::publishedAuthority).ifPresent(secrets::add);
         // Nodes reload a new certificate within a minute or two. Until then, they use a certificate from one of the
         // operator's authorities.
         List<String> trusted = new ArrayList<>();
@@ -152,6 +162,22 @@ final class CertificateManager {
                 rotating,
                 warnings,
                 problems);
+    }
+
+    private Secret transportSecret(StoredCertificate certificate) {
+        AddedAuthorities added = trustedCAs.updated(
+                "spec.transport.trustedCAs", cluster.getSpec().transport().trustedCAs(), sources, warnings::add);
+        return SecretData.of(cluster, certificate.name(), added.addedTo(certificate.texts(), "ca.crt"));
+    }
+
+    /** Trust between clusters is mutual, so only a cluster that trusts others needs it. Once it exists, it stays current. */
+    private Optional<Secret> publishedAuthority(StoredCertificate certificate) {
+        String name = Names.transportAuthority(cluster.getMetadata().getName());
+        return certificate
+                .trust()
+                .filter(own ->
+                        published || !cluster.getSpec().transport().trustedCAs().isEmpty())
+                .map(own -> SecretData.of(cluster, name, Map.of("ca.crt", own)));
     }
 
     private List<Leaf> leaves(Authorities authorities) {
@@ -185,7 +211,8 @@ final class CertificateManager {
 
     private Optional<StoredCertificate> supplied() {
         return Optional.ofNullable(tls.secretName()).filter(s -> tls.enabled()).flatMap(source -> {
-            HttpCertificateCopy own = HttpCertificateCopy.of(source, userSecrets.apply(source), http, checks, now);
+            HttpCertificateCopy own =
+                    HttpCertificateCopy.of(source, sources.secrets().apply(source), http, checks, now);
             own.warning().ifPresent(warnings::add);
             own.problem().ifPresent(problems::add);
             return own.copy();

@@ -10,6 +10,7 @@ import dev.shardwright.cluster.security.UserManager.InvalidCredentialsException;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ public final class CredentialsManager {
      *
      * @param cached the stored Secrets, by name. Those that do not belong to the cluster are neither used nor replaced
      * @param userSecrets the Secrets in the spec
+     * @param userConfigMaps the ConfigMaps in the spec
      * @param repositories what the repositories of the cluster need
      * @param kibanas the Kibanas of the cluster
      * @param running the versions with which nodes run or will be started, in addition to that in the spec
@@ -46,6 +48,7 @@ public final class CredentialsManager {
             ElasticCluster cluster,
             Function<String, Optional<Secret>> cached,
             Function<String, Optional<Secret>> userSecrets,
+            Function<String, Optional<ConfigMap>> userConfigMaps,
             RepositoryNeeds repositories,
             List<Kibana> kibanas,
             Set<String> running,
@@ -59,7 +62,7 @@ public final class CredentialsManager {
         Function<String, Optional<Secret>> existing =
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
         CertificateManager.Result certificates =
-                new CertificateManager(cluster, existing, userSecrets, checks, now).reconcile(loaded);
+                new CertificateManager(cluster, existing, userSecrets, userConfigMaps, checks, now).reconcile(loaded);
         SecureSettings secure = SecureSettings.merge(
                 cluster, existing.apply(Names.secureSettings(name)), userSecrets, repositories, running, reload, now);
         List<Problem> problems = new ArrayList<>(certificates.problems());

@@ -35,6 +35,10 @@ public record StoredCertificate(
                 SecretData.text(secret, "ca.crt"));
     }
 
+    StoredCertificate trusting(Optional<String> trusted) {
+        return new StoredCertificate(name, certificate, key, trusted);
+    }
+
     boolean isUsable() {
         return certificate.isPresent() && key.isPresent();
     }
@@ -58,11 +62,15 @@ public record StoredCertificate(
 
     /** The Secret for a cluster or a Kibana. */
     public Secret secret(HasMetadata owner) {
+        return SecretData.of(owner, name, texts());
+    }
+
+    Map<String, String> texts() {
         Map<String, String> texts = new HashMap<>();
         certificate.ifPresent(text -> texts.put("tls.crt", text));
         key.ifPresent(text -> texts.put("tls.key", text));
         trust.ifPresent(text -> texts.put("ca.crt", text));
-        return SecretData.of(owner, name, texts);
+        return texts;
     }
 
     /** Without the key, because this text may be written to a log. */

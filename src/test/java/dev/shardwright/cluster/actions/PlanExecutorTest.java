@@ -64,6 +64,7 @@ class PlanExecutorTest {
                         scene.wanted(),
                         name -> Optional.ofNullable(secrets.get(name)),
                         name -> Optional.empty(),
+                        name -> Optional.empty(),
                         RepositoryNeeds.NONE,
                         List.of(),
                         Set.of(),

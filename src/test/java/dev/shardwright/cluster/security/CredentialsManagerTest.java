@@ -249,6 +249,7 @@ class CredentialsManagerTest {
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
+                name -> Optional.empty(),
                 RepositoryNeeds.NONE,
                 List.of(),
                 Set.of("8.11.3", running),

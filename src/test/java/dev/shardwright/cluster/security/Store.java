@@ -7,6 +7,8 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;
@@ -31,6 +33,7 @@ final class Store {
     Set<String> running = Set.of();
     final Map<String, Secret> own = new TreeMap<>();
     final Map<String, Secret> users = new HashMap<>();
+    final Map<String, ConfigMap> configMaps = new HashMap<>();
 
     Store() {
         write(USERS);
@@ -47,6 +50,7 @@ final class Store {
                 cluster,
                 name -> Optional.ofNullable(stored.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
+                name -> Optional.empty(),
                 RepositoryNeeds.NONE,
                 List.of(),
                 Set.of(),
@@ -73,6 +77,7 @@ final class Store {
                 cluster,
                 name -> Optional.ofNullable(own.get(name)),
                 name -> Optional.ofNullable(users.get(name)),
+                name -> Optional.ofNullable(configMaps.get(name)),
                 repositories,
                 kibanas,
                 running,
@@ -94,6 +99,10 @@ final class Store {
 
     void user(String name, Map<String, String> texts) {
         users.put(name, SecretData.of(cluster, name, texts));
+    }
+
+    void configMap(String name, Map<String, String> texts) {
+        configMaps.put(name, new ConfigMapBuilder().withData(texts).build());
     }
 
     Optional<String> text(String secret, String key) {

@@ -31,6 +31,7 @@ final class SimCredentials {
                 spec.cluster(),
                 secret -> caches.get(Secret.class, SimResource.NAMESPACE, secret),
                 secret -> Optional.empty(),
+                configMap -> Optional.empty(),
                 RepositoryNeeds.NONE,
                 List.of(),
                 seen.versions(),

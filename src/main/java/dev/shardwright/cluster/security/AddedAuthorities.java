@@ -1,0 +1,132 @@
+package dev.shardwright.cluster.security;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.shardwright.api.CaRef;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.certificates.CertificateBundle;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import dev.shardwright.kubernetes.secrets.SecretText;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The certificate authorities of users that nodes trust on a port. In the file that nodes read, they follow the
+ * cluster's own authorities. Another key of the same Secret records which source each one came from, so that a source
+ * that is missing or not valid keeps its last content.
+ *
+ * @param bySource the certificates in PEM format, by the digest of the entry in the spec
+ */
+record AddedAuthorities(Map<String, List<String>> bySource) {
+    /** A node sends the names of all authorities in each handshake, and Java limits this message to 32 KiB. */
+    private static final int MOST_KIBIBYTES = 128;
+
+    /** One line for each source: its digest, and the digests of its certificates. */
+    private static final String SOURCES = "sources";
+
+    /** Those in a stored Secret, in which {@code file} is the key that nodes read. */
+    static AddedAuthorities in(Optional<Secret> secret, String file) {
+        Map<String, List<String>> bySource = new LinkedHashMap<>();
+        SecretData.text(secret, SOURCES).ifPresent(sources -> {
+            Map<String, String> byDigest = new HashMap<>();
+            CertificateBundle.split(SecretData.text(secret, file).orElse(""))
+                    .forEach(pem -> byDigest.put(Digest.shortOf(pem), pem));
+            sources.lines()
+                    .map(line -> line.split(" ", -1))
+                    .forEach(words -> bySource.put(
+                            words[0],
+                            Stream.of(words)
+                                    .skip(1)
+                                    .map(byDigest::get)
+                                    .filter(Objects::nonNull)
+                                    .toList()));
+        });
+        return new AddedAuthorities(bySource);
+    }
+
+    /**
+     * Those that the spec asks for. A new entry that cannot be used keeps the certificates of the entries that the same
+     * edit removed, because it may be their new name with a mistake.
+     *
+     * @param field the path of the list in the spec, for messages
+     */
+    AddedAuthorities updated(String field, List<CaRef> refs, AuthoritySources sources, Consumer<Problem> warnings) {
+        List<String> ids = refs.stream().map(Digest::shortOf).toList();
+        List<String> removed = bySource.entrySet().stream()
+                .filter(source -> !ids.contains(source.getKey()))
+                .flatMap(source -> source.getValue().stream())
+                .distinct()
+                .toList();
+        Map<String, List<String>> wanted = new LinkedHashMap<>();
+        for (int i = 0; i < refs.size(); i++) {
+            CaRef ref = refs.get(i);
+            wanted.put(
+                    ids.get(i), sources.text(ref).map(CertificateBundle::split).orElse(List.of()));
+            boolean tooMany = new AddedAuthorities(wanted).pem().length() > MOST_KIBIBYTES * 1024;
+            if (tooMany || wanted.get(ids.get(i)).isEmpty()) {
+                List<String> kept = bySource.getOrDefault(ids.get(i), removed);
+                wanted.put(ids.get(i), kept);
+                warnings.accept(new Problem(
+                        ConditionReason.TrustedAuthorityUnusable,
+                        field + "[" + i + "]: " + defect(ref, sources, tooMany)
+                                + (kept.isEmpty() ? "" : ". Nodes keep trusting the earlier certificates")
+                                + ". Correct it or remove the entry"));
+            }
+        }
+        return new AddedAuthorities(wanted);
+    }
+
+    /** The cluster's own part of a stored file. */
+    String without(String trusted) {
+        String added = pem();
+        return trusted.endsWith(added) ? trusted.substring(0, trusted.length() - added.length()) : trusted;
+    }
+
+    /** The texts of a Secret with these authorities at the end of {@code file}. */
+    Map<String, String> addedTo(Map<String, String> texts, String file) {
+        Map<String, String> all = new HashMap<>(texts);
+        if (!bySource.isEmpty()) {
+            all.merge(file, pem(), String::concat);
+            all.put(
+                    SOURCES,
+                    bySource.entrySet().stream()
+                            .map(source -> Stream.concat(
+                                            Stream.of(source.getKey()),
+                                            source.getValue().stream()
+                                                    .distinct()
+                                                    .map(Digest::shortOf))
+                                    .collect(joining(" ", "", "\n")))
+                            .collect(joining()));
+        }
+        return all;
+    }
+
+    private String pem() {
+        return bySource.values().stream().flatMap(List::stream).distinct().collect(joining());
+    }
+
+    private static String defect(CaRef ref, AuthoritySources sources, boolean tooMany) {
+        String source = AuthoritySources.name(ref);
+        if (!sources.exists(ref)) {
+            return "there is no " + source + " in this namespace";
+        }
+        Optional<String> text = sources.text(ref);
+        if (text.isEmpty()) {
+            return source + ": " + ref.key() + " is missing or empty";
+        }
+        return tooMany
+                ? source + ": with " + ref.key() + ", the certificates of this list have more than " + MOST_KIBIBYTES
+                        + " KiB"
+                : source + ": " + ref.key() + " must hold complete certificates in PEM format"
+                        + (SecretText.isEncodedTwice(text.get()) ? " (it is encoded in base64 once too often)" : "");
+    }
+}
