@@ -156,9 +156,12 @@ spec:
                     for the cluster.
                   properties:
                     authoritySecretName:
-                      description: "Secret with your own certificate authority (tls.crt\
-                        \ and tls.key), which issues the certificates of the nodes.\
-                        \ Default: the operator creates authorities."
+                      description: "Secret with your own certificate authority, which\
+                        \ issues the certificates of the nodes: tls.crt (with intermediates),\
+                        \ tls.key and optionally ca.crt, or ca.crt and ca.key. Whoever\
+                        \ has a certificate from it can join the cluster. Setting,\
+                        \ renewing or removing it restarts no node. Default: the operator\
+                        \ creates authorities."
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -237,16 +240,23 @@ spec:
                         \ certificate that the operator issues."
                       properties:
                         clientAuthentication:
-                          description: "None (default), Optional or Required: whether\
-                            \ clients must have a certificate."
+                          description: "None (default): nodes ask clients for no certificate.\
+                            \ Optional: they refuse a certificate that they do not\
+                            \ trust. Required: they also refuse clients without one.\
+                            \ Clients still need a password or an API key. The operator\
+                            \ and Kibana use the certificate in the Secret <cluster>-client-certificate,\
+                            \ and applications can use it too. A change restarts the\
+                            \ nodes one by one."
                           enum:
                             - None
                             - Optional
                             - Required
                           type: string
                         clientCAs:
-                          description: The certificate authorities of the certificates
-                            of clients.
+                          description: "More certificate authorities whose clients\
+                            \ the nodes accept, with clientAuthentication Optional\
+                            \ or Required. At most 128 KiB of certificates. A change\
+                            \ restarts no node."
                           items:
                             properties:
                               configMapName:
@@ -306,6 +316,11 @@ spec:
                           rule: '!has(self.subjectAltNames) || size(self.subjectAltNames)
                             == 0 || !(has(self.secretName) || (has(self.disabled)
                             && self.disabled))'
+                        - message: "http.tls: clientAuthentication and clientCAs need\
+                            \ TLS: remove them, or remove disabled: true"
+                          rule: '!(has(self.disabled) && self.disabled) || ((!has(self.clientAuthentication)
+                            || self.clientAuthentication == ''None'') && (!has(self.clientCAs)
+                            || size(self.clientCAs) == 0))'
                   type: object
                 image:
                   description: "Image of Elasticsearch. Default: docker.elastic.co/elasticsearch/elasticsearch:<version>,\
@@ -876,7 +891,8 @@ spec:
                       description: "More certificate authorities that the nodes trust\
                         \ on the transport port, for cross-cluster search or a takeover.\
                         \ Whoever has a certificate from one of them can join the\
-                        \ cluster and read all data. A change restarts no node."
+                        \ cluster, and read and change all data. At most 128 KiB of\
+                        \ certificates. A change restarts no node."
                       items:
                         properties:
                           configMapName:
@@ -1084,8 +1100,8 @@ spec:
                     properties:
                       name:
                         description: "transport and http: the certificate of that\
-                          \ port. transport-ca and http-ca: the certificate authority\
-                          \ that signed it."
+                          \ port. client: that of clients. transport-ca, http-ca and\
+                          \ client-ca: the certificate authority that signed it."
                         type: string
                       notAfter:
                         description: When it expires (RFC 3339).

@@ -8,8 +8,8 @@ import io.fabric8.generator.annotation.Required;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CertificateStatus(
         @Required
-        @JsonPropertyDescription("transport and http: the certificate of that port. transport-ca and http-ca: the"
-                + " certificate authority that signed it.")
+        @JsonPropertyDescription("transport and http: the certificate of that port. client: that of clients."
+                + " transport-ca, http-ca and client-ca: the certificate authority that signed it.")
         String name,
 
         @Required @JsonPropertyDescription("When it expires (RFC 3339).")

@@ -3,7 +3,7 @@ package dev.shardwright.api;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 
-/** The certificate authorities of a cluster. They are valid for ten years, and replaced after two thirds of that. */
+/** The certificate authorities of a cluster. The operator's own are valid for ten years, and replaced after two thirds of that. */
 public record Certificates(
         @Size(max = 100)
         @JsonPropertyDescription(
@@ -14,5 +14,8 @@ public record Certificates(
 
         @Size(min = 1, max = 253)
         @JsonPropertyDescription(
-                "Secret with your own certificate authority (tls.crt and tls.key), which issues the certificates of the nodes. Default: the operator creates authorities.")
+                "Secret with your own certificate authority, which issues the certificates of the nodes: tls.crt (with"
+                        + " intermediates), tls.key and optionally ca.crt, or ca.crt and ca.key. Whoever has a certificate"
+                        + " from it can join the cluster. Setting, renewing or removing it restarts no node. Default: the"
+                        + " operator creates authorities.")
         String authoritySecretName) {}

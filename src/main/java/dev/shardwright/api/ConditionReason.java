@@ -178,6 +178,11 @@ public enum ConditionReason implements Reason {
             "False",
             "before the first node is upgraded, the operator checks whether the cluster can run the new version",
             "wait a few seconds"),
+    KibanaRestarting(
+            Stalled,
+            "False",
+            "before the first node requires client certificates, the Kibanas of the cluster restart with one",
+            "wait a few minutes"),
     PodsPending(
             Stalled,
             "False",
@@ -289,6 +294,12 @@ public enum ConditionReason implements Reason {
             "False",
             "a certificate authority in `<cluster>-ca` has expired: no certificate can be renewed",
             "delete the Secrets that the message names: the operator creates new ones"),
+    SuppliedAuthorityUnusable(
+            CredentialsValid,
+            "False",
+            "the Secret of `certificates.authoritySecretName` is missing, not valid or has expired. The cluster keeps its"
+                    + " current authority",
+            "correct or renew it: the message says what is wrong"),
     TrustedAuthorityUnusable(
             CredentialsValid,
             "False",

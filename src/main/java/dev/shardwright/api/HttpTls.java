@@ -15,6 +15,11 @@ import java.util.List;
         message = "http.tls: subjectAltNames are for the certificate that the operator issues: your own certificate"
                 + " (secretName) already has its names; remove one of the two",
         fieldPath = ".subjectAltNames")
+@ValidationRule(
+        value = "!(has(self.disabled) && self.disabled)"
+                + " || ((!has(self.clientAuthentication) || self.clientAuthentication == 'None')"
+                + " && (!has(self.clientCAs) || size(self.clientCAs) == 0))",
+        message = "http.tls: clientAuthentication and clientCAs need TLS: remove them, or remove disabled: true")
 public record HttpTls(
         @Size(min = 1, max = 253)
         @JsonPropertyDescription(
@@ -34,10 +39,17 @@ public record HttpTls(
                         + " Service of type LoadBalancer. Nodes load a changed certificate without a restart.")
         List<String> subjectAltNames,
 
-        @JsonPropertyDescription("None (default), Optional or Required: whether clients must have a certificate.")
+        @JsonPropertyDescription(
+                "None (default): nodes ask clients for no certificate. Optional: they refuse a certificate that they"
+                        + " do not trust. Required: they also refuse clients without one. Clients still need a password or an"
+                        + " API key. The operator and Kibana use the certificate in the Secret <cluster>-client-certificate,"
+                        + " and applications can use it too. A change restarts the nodes one by one.")
         ClientAuthentication clientAuthentication,
 
-        @Size(max = 20) @JsonPropertyDescription("The certificate authorities of the certificates of clients.")
+        @Size(max = 20)
+        @JsonPropertyDescription(
+                "More certificate authorities whose clients the nodes accept, with clientAuthentication Optional or"
+                        + " Required. At most 128 KiB of certificates. A change restarts no node.")
         List<CaRef> clientCAs) {
 
     /** Whether clients must have a certificate. */
@@ -55,6 +67,11 @@ public record HttpTls(
 
     public HttpTls withSubjectAltNames(List<String> names) {
         return new HttpTls(secretName, disabled, names, clientAuthentication, clientCAs);
+    }
+
+    /** Whether nodes ask clients for a certificate. */
+    public boolean asksClients() {
+        return enabled() && clientAuthentication != null && clientAuthentication != ClientAuthentication.None;
     }
 
     public boolean enabled() {

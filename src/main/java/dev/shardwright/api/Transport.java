@@ -8,7 +8,9 @@ import java.util.List;
 public record Transport(
         @Size(max = 20)
         @JsonPropertyDescription(
-                "More certificate authorities that the nodes trust on the transport port, for cross-cluster search or a takeover. Whoever has a certificate from one of them can join the cluster and read all data. A change restarts no node.")
+                "More certificate authorities that the nodes trust on the transport port, for cross-cluster search or a"
+                        + " takeover. Whoever has a certificate from one of them can join the cluster, and read and change"
+                        + " all data. At most 128 KiB of certificates. A change restarts no node.")
         List<CaRef> trustedCAs) {
     public Transport {
         trustedCAs = Copies.of(trustedCAs);

@@ -9,11 +9,27 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A certificate authority of one cluster: self-signed, EC P-256. Created by {@link #create} or read by {@link #parse}.
+ * A certificate authority. One from {@link #create} is self-signed, with EC P-256. A user can supply another one: see
+ * {@link SuppliedAuthority}.
  *
- * @param privateKeyPem its key in PKCS#8 format; secret, and never mounted into a pod
+ * @param privateKeyPem its key; secret, and never mounted into a pod
+ * @param chainPem of a supplied authority: its certificate and those of its issuers, in order. Otherwise empty
  */
-public record CertificateAuthority(String certificatePem, String privateKeyPem) {
+public record CertificateAuthority(String certificatePem, String privateKeyPem, Optional<String> chainPem) {
+
+    /** An authority that the operator created. */
+    public CertificateAuthority(String certificatePem, String privateKeyPem) {
+        this(certificatePem, privateKeyPem, Optional.empty());
+    }
+
+    public boolean isSupplied() {
+        return chainPem.isPresent();
+    }
+
+    /** Its certificate and those of its issuers. Most clients accept a certificate only if they have the root. */
+    public String withIssuers() {
+        return chainPem.orElse(certificatePem);
+    }
 
     /** Creates an authority that is valid from a few minutes before now until {@code validity} after now. */
     public static CertificateAuthority create(String commonName, Instant now, Duration validity) {
@@ -40,14 +56,14 @@ public record CertificateAuthority(String certificatePem, String privateKeyPem) 
     }
 
     /**
-     * Issues a certificate with a new key, for servers and clients. It expires {@code validity} after now, or together
-     * with the authority if that is earlier.
+     * Issues a certificate with a new key, followed by the chain of a supplied authority. It expires {@code validity}
+     * after now, or together with the authority or one of its issuers if that is earlier.
      *
      * @throws AuthorityExpiredException if the authority has expired
      */
     public IssuedCertificate issue(LeafRequest request, Instant now, Duration validity) {
         X509Certificate authority = certificate();
-        Instant end = authority.getNotAfter().toInstant();
+        Instant end = AuthorityChain.of(withIssuers()).ends();
         if (!now.isBefore(end)) {
             throw new AuthorityExpiredException(end);
         }
@@ -63,7 +79,8 @@ public record CertificateAuthority(String certificatePem, String privateKeyPem) 
                 now.minus(CertificateBuilder.CLOCK_SKEW),
                 wanted.isBefore(end) ? wanted : end);
         return new IssuedCertificate(
-                leaf, Pem.block("PRIVATE KEY", keys.getPrivate().getEncoded()));
+                leaf + chainPem.orElse(""),
+                Pem.block("PRIVATE KEY", keys.getPrivate().getEncoded()));
     }
 
     /** Whether this authority signed a certificate (the first in the text). The certificate may have expired. */
@@ -94,7 +111,7 @@ public record CertificateAuthority(String certificatePem, String privateKeyPem) 
     /**
      * A certificate with its key.
      *
-     * @param certificatePem the certificate without its authority
+     * @param certificatePem the certificate; without its authority, unless a user supplied that
      * @param privateKeyPem the key in PKCS#8 format; secret
      */
     public record IssuedCertificate(String certificatePem, String privateKeyPem) {

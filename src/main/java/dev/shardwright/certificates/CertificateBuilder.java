@@ -14,6 +14,7 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -71,13 +72,12 @@ final class CertificateBuilder {
             JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-            // A node is both a server and a client of other nodes.
-            KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes(request.usage())));
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, extensions.createSubjectKeyIdentifier(publicKey));
-            builder.addExtension(
-                    Extension.authorityKeyIdentifier, false, extensions.createAuthorityKeyIdentifier(authority));
+            // Without the serial number of the authority, which changes when it is renewed with the same key.
+            byte[] keyId = extensions.createAuthorityKeyIdentifier(authority).getKeyIdentifierOctets();
+            builder.addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(keyId));
             List<GeneralName> names = names(request);
             if (!names.isEmpty()) {
                 builder.addExtension(
@@ -89,6 +89,14 @@ final class CertificateBuilder {
         }
     }
 
+    private static KeyPurposeId[] purposes(LeafRequest.Usage usage) {
+        return switch (usage) {
+            case SERVER -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
+            case CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
+            case BOTH -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        };
+    }
+
     private static List<GeneralName> names(LeafRequest request) {
         List<GeneralName> names = new ArrayList<>();
         request.dnsNames().forEach(name -> names.add(new GeneralName(GeneralName.dNSName, name)));
@@ -97,7 +105,7 @@ final class CertificateBuilder {
     }
 
     /** Built from its parts and not parsed, so that the name can contain a comma or an equals sign. */
-    private static X500Name name(String commonName) {
+    static X500Name name(String commonName) {
         return new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.CN, commonName)
                 .build();

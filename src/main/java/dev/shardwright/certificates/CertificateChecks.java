@@ -15,6 +15,8 @@ public final class CertificateChecks {
     private final CachedResults<Boolean> issued = new CachedResults<>();
     private final CachedResults<Optional<LeafCheck.Reason>> pairs = new CachedResults<>();
     private final CachedResults<SuppliedCertificate> supplied = new CachedResults<>();
+    private final CachedResults<SuppliedAuthority> suppliedAuthorities = new CachedResults<>();
+    private final CachedResults<AuthorityChain> chains = new CachedResults<>();
 
     /** See {@link CertificateAuthority#create}. The result needs no check when it is read again. */
     public CertificateAuthority createAuthority(String commonName, Instant now, Duration validity) {
@@ -68,6 +70,21 @@ public final class CertificateChecks {
                 chainPem.get(),
                 keyPem.get(),
                 authorityPem.map(pem -> "given:" + pem).orElse("none"));
+    }
+
+    /** See {@link SuppliedAuthority#of}. */
+    public SuppliedAuthority suppliedAuthority(
+            Optional<String> chainPem, Optional<String> keyPem, Optional<String> issuersPem) {
+        return suppliedAuthorities.of(
+                () -> SuppliedAuthority.of(chainPem, keyPem, issuersPem),
+                chainPem.orElse(""),
+                keyPem.orElse(""),
+                issuersPem.orElse(""));
+    }
+
+    /** The certificates of an authority and of its issuers. */
+    public AuthorityChain chain(CertificateAuthority authority) {
+        return chains.of(() -> AuthorityChain.of(authority.withIssuers()), authority.withIssuers());
     }
 
     Optional<LeafCheck.Reason> pair(String certificatePem, String privateKeyPem) {

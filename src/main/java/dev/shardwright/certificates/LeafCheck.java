@@ -42,7 +42,9 @@ public final class LeafCheck {
         if (broken.isPresent()) {
             return broken;
         }
-        if (!checks.hasIssued(authority, certificate.get())) {
+        // An authority that was renewed with the same key has another chain.
+        if (!checks.hasIssued(authority, certificate.get())
+                || !authority.chainPem().map(certificate.get()::endsWith).orElse(true)) {
             return Optional.of(Reason.OTHER_AUTHORITY);
         }
         CertificateInfo info = checks.info(certificate.get()).orElseThrow();
@@ -56,9 +58,7 @@ public final class LeafCheck {
 
     /** If it expires together with its authority, a new one would not be valid for longer. */
     private static boolean endsWith(CertificateAuthority authority, CertificateInfo leaf, CertificateChecks checks) {
-        return checks.info(authority.certificatePem())
-                .filter(issuer -> !leaf.notAfter().isBefore(issuer.notAfter()))
-                .isPresent();
+        return !leaf.notAfter().isBefore(checks.chain(authority).ends());
     }
 
     /** What is wrong with a certificate and its key, whoever issued it, without a check of the time. */

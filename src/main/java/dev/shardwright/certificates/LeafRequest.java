@@ -15,8 +15,9 @@ import org.bouncycastle.util.IPAddress;
  * @param commonName the subject of the certificate; cut after 64 characters, which is the maximum in X.509
  * @param dnsNames host names
  * @param ipAddresses IP addresses; all in the same format, so that ::1 equals 0:0:0:0:0:0:0:1
+ * @param usage on which side of a connection it is valid
  */
-public record LeafRequest(String commonName, List<String> dnsNames, List<String> ipAddresses) {
+public record LeafRequest(String commonName, List<String> dnsNames, List<String> ipAddresses, Usage usage) {
     private static final int COMMON_NAME_LIMIT = 64;
     private static final String LABEL = "[A-Za-z0-9_]([-A-Za-z0-9_]{0,61}[A-Za-z0-9_])?";
 
@@ -36,6 +37,22 @@ public record LeafRequest(String commonName, List<String> dnsNames, List<String>
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** The extended key usage of a certificate. */
+    public enum Usage {
+        SERVER,
+        CLIENT,
+        BOTH
+    }
+
+    /** For servers and clients: a node is a server, and a client of other nodes. */
+    public LeafRequest(String commonName, List<String> dnsNames, List<String> ipAddresses) {
+        this(commonName, dnsNames, ipAddresses, Usage.BOTH);
+    }
+
+    public LeafRequest onlyFor(Usage side) {
+        return new LeafRequest(commonName, dnsNames, ipAddresses, side);
     }
 
     public static LeafRequest of(String commonName, List<String> names) {

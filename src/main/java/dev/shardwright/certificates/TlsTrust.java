@@ -1,13 +1,17 @@
 package dev.shardwright.certificates;
 
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.HostnameVerifier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -30,10 +34,12 @@ public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
      *
      * @param authorityPems certificates of authorities, one or more in each text
      * @param pinnedLeafPem a server certificate; the first one if it is a chain
+     * @param client the certificate for servers that ask for one
      * @throws UnreadableCertificateException if a text is not valid or contains no certificate, or if no server would
      *     be trusted
      */
-    public static TlsTrust of(List<String> authorityPems, Optional<String> pinnedLeafPem)
+    public static TlsTrust of(
+            List<String> authorityPems, Optional<String> pinnedLeafPem, Optional<IssuedCertificate> client)
             throws UnreadableCertificateException {
         Optional<X509Certificate> pinned = Optional.empty();
         if (pinnedLeafPem.isPresent()) {
@@ -62,7 +68,7 @@ public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
                 // check.
                 store.setCertificateEntry("pinned", pinned.orElseThrow());
             }
-            return accepting(store, pinned);
+            return accepting(store, pinned, client.isPresent() ? keyManagers(client.get()) : null);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }
@@ -71,16 +77,33 @@ public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
     /** Trust in the public certificate authorities of the Java runtime. */
     public static TlsTrust ofPublicAuthorities() {
         try {
-            return accepting(null, Optional.empty()); // without a store, the one of the Java runtime is used
+            return accepting(null, Optional.empty(), null); // without a store, the one of the Java runtime is used
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }
     }
 
-    private static TlsTrust accepting(KeyStore store, Optional<X509Certificate> pinned)
+    private static KeyManager[] keyManagers(IssuedCertificate client)
+            throws GeneralSecurityException, IOException, UnreadableCertificateException {
+        List<X509Certificate> chain = Pem.certificates(client.certificatePem());
+        Optional<PrivateKey> key = Pem.privateKey(client.privateKeyPem());
+        if (chain.isEmpty() || key.isEmpty()) {
+            throw new UnreadableCertificateException("the client certificate cannot be read");
+        }
+        // The store exists only in memory. PKCS#12 would derive a key from the password, which is slow on purpose.
+        char[] password = "unused".toCharArray();
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("client", key.get(), password, chain.toArray(Certificate[]::new));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, password);
+        return factory.getKeyManagers();
+    }
+
+    private static TlsTrust accepting(KeyStore store, Optional<X509Certificate> pinned, KeyManager[] client)
             throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {trustManager(store, pinned)}, Keys.RANDOM);
+        context.init(client, new TrustManager[] {trustManager(store, pinned)}, Keys.RANDOM);
         return new TlsTrust(context, verifier(pinned));
     }
 

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,7 @@ record ClusterCredentials(
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
         Map<String, Optional<ConfigMap>> configMaps = userObjects.configMaps(cluster);
         IdentitySupport support = IdentitySupport.of(cluster, seen);
-        return manager.reconcile(
+        Credentials credentials = manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
@@ -60,6 +61,14 @@ record ClusterCredentials(
                 loadedCertificates(cluster, seen, now),
                 reload,
                 now);
+        return KibanaTrust.beforeRequiringCertificates(
+                        cluster,
+                        seen.statefulSets(),
+                        references.kibanas(cluster),
+                        credentials.target(cluster, List.of()),
+                        now)
+                .map(credentials::with)
+                .orElse(credentials);
     }
 
     /** What the nodes and the Kibanas have loaded; empty if nothing is known. */

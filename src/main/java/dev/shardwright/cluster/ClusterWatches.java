@@ -13,7 +13,6 @@ import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.SecureSettingsReload;
 import dev.shardwright.cluster.plan.UpgradeRule;
-import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
@@ -114,17 +113,14 @@ final class ClusterWatches implements ReconcileSteps.Background {
 
     /** The addresses and credentials for requests to a cluster. */
     private static Target target(ElasticCluster cluster, ReconcileResult result) {
-        Credentials credentials = result.credentials();
-        return new Target(
-                RunningNode.toAsk(result.seen().pods()).stream()
-                        .flatMap(p ->
-                                RunningNode.endpointOf(cluster.getMetadata().getName(), p).stream())
-                        .toList(),
-                cluster.getSpec().http().tls().enabled(),
-                Credentials.OPERATOR_USER,
-                credentials.operatorPassword(),
-                credentials.trustedCertificates(),
-                credentials.pinnedCertificate());
+        return result.credentials()
+                .target(
+                        cluster,
+                        RunningNode.toAsk(result.seen().pods()).stream()
+                                .flatMap(p -> RunningNode.endpointOf(
+                                        cluster.getMetadata().getName(), p)
+                                        .stream())
+                                .toList());
     }
 
     /** Elasticsearch verifies a repository on the nodes that hold shards or can be elected. Others do not load it. */

@@ -1,35 +1,47 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HttpTls.ClientAuthentication;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaStatus;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.resources.OwnedSettings;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Kibana reads the certificate authorities of its cluster only when it starts. So a cluster that replaces its authorities
- * waits until its Kibanas have started with the next ones.
+ * Kibana reads the certificate authorities of its cluster and its client certificate only when it starts. So a cluster
+ * that replaces its authorities, or begins to require client certificates, waits until its Kibanas have started again.
  */
 public final class KibanaTrust {
     /** A Kibana whose new pods do not start must not stop its cluster. */
     private static final Duration LONGEST = Duration.ofMinutes(15);
+
+    private static final int NAMED = 3;
 
     private KibanaTrust() {}
 
     /** The certificates that Kibana must trust, in PEM format; none without TLS. */
     public static List<String> authorities(Target target) {
         List<String> authorities = new ArrayList<>();
-        if (target.tls() && target.trust() instanceof Trust.Given(var pems, var pinned)) {
+        if (target.tls() && target.trust() instanceof Trust.Given(var pems, var pinned, var client)) {
             authorities.addAll(pems);
             pinned.ifPresent(authorities::add);
         }
@@ -37,8 +49,37 @@ public final class KibanaTrust {
     }
 
     /** The value of status.trustedAuthorities for these certificates. */
-    public static String digest(List<String> authorities) {
-        return Digest.shortOf(authorities);
+    public static String digest(List<String> authorities, Optional<IssuedCertificate> client) {
+        return Digest.shortOf(
+                Stream.concat(authorities.stream(), client.map(IssuedCertificate::certificatePem).stream())
+                        .toList());
+    }
+
+    /** Why no node may get clientAuthentication: Required yet; empty if the spec does not ask for it, or a pool has it. */
+    static Optional<Problem> beforeRequiringCertificates(
+            ElasticCluster cluster, List<StatefulSet> pools, List<Kibana> kibanas, Target target, Instant now) {
+        if (cluster.getSpec().http().tls().clientAuthentication() != ClientAuthentication.Required
+                || pools.isEmpty()
+                || pools.stream()
+                        .anyMatch(set -> OwnedSettings.requiresClientCertificates(
+                                set.getSpec().getTemplate()))) {
+            return Optional.empty();
+        }
+        // No Kibana has a certificate that is not stored yet.
+        String wanted =
+                target.clientCertificate().isPresent() ? digest(authorities(target), target.clientCertificate()) : "";
+        List<String> waiting = kibanas.stream()
+                .filter(kibana -> mustStartAgain(kibana, wanted, now))
+                .map(kibana -> kibana.getMetadata().getName())
+                .sorted()
+                .toList();
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        ConditionReason.KibanaRestarting,
+                        "spec.http.tls.clientAuthentication: waits until Kibana " + ShortList.of(waiting, NAMED)
+                                + " has started with a client certificate, for at most " + LONGEST.toMinutes()
+                                + " minutes"));
     }
 
     /**
@@ -48,7 +89,7 @@ public final class KibanaTrust {
      */
     static Map<String, Set<String>> with(
             List<Kibana> kibanas, Target target, Map<String, Set<String>> loaded, Instant now) {
-        String wanted = digest(authorities(target));
+        String wanted = digest(authorities(target), target.clientCertificate());
         Map<String, Set<String>> all = new HashMap<>(loaded);
         kibanas.stream()
                 .filter(kibana -> mustStartAgain(kibana, wanted, now))

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.SecureSettingsReload;
@@ -70,6 +71,7 @@ final class RequeuePolicy {
         return report.plan().changesNodes()
                 || !report.seen().volumeHosts().isEmpty()
                 || report.credentials().rotating()
+                || report.plan().problems().stream().anyMatch(p -> p.reason() == ConditionReason.KibanaRestarting)
                 || report.plan().bootstrap().isBeingRecorded()
                 || !SecureSettingsReload.waiting(report.seen(), report.plan()).isEmpty()
                 || isJoining(report);

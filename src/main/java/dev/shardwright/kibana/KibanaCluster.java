@@ -88,12 +88,13 @@ record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> pro
 
     static Connection connection(Kibana kibana, Target target) {
         KibanaSpec spec = kibana.getSpec();
-        boolean isPinned = target.trust() instanceof Trust.Given(var pems, var pinned) && pinned.isPresent();
+        boolean isPinned = target.trust() instanceof Trust.Given given
+                && given.pinnedLeafPem().isPresent();
         String url = spec.external() != null
                 ? spec.external().url()
                 : (target.tls() ? "https://" : "http://")
                         + Names.httpService(spec.clusterRef().name()) + "."
                         + kibana.getMetadata().getNamespace() + ".svc:" + Names.HTTP_PORT;
-        return new Connection(url, KibanaTrust.authorities(target), !isPinned);
+        return new Connection(url, KibanaTrust.authorities(target), !isPinned, target.clientCertificate());
     }
 }

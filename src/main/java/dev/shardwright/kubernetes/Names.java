@@ -29,6 +29,9 @@ public final class Names {
     public static final int TRANSPORT_PORT = 9300;
     public static final int READINESS_PORT = 9399;
 
+    /** The key of {@link #clientCertificate} with the authorities whose clients the nodes accept. */
+    public static final String CLIENT_AUTHORITIES = "client-ca.crt";
+
     private Names() {}
 
     /** The StatefulSet of a pool. */

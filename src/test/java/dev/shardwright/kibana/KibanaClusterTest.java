@@ -26,14 +26,15 @@ class KibanaClusterTest {
     @Test
     void connectsToTheServiceAndVerifiesItsName() {
         assertThat(KibanaCluster.connection(kibana("clusterRef: {name: es}"), target(Optional.empty())))
-                .isEqualTo(new Connection("https://es-http.ns.svc:9200", List.of("ca"), true));
+                .isEqualTo(new Connection("https://es-http.ns.svc:9200", List.of("ca"), true, Optional.empty()));
     }
 
     /** A user's certificate does not contain the name of the Service. */
     @Test
     void ownCertificateOfTheClusterIsTrustedWhateverItsNames() {
         assertThat(KibanaCluster.connection(kibana("clusterRef: {name: es}"), target(Optional.of("own"))))
-                .isEqualTo(new Connection("https://es-http.ns.svc:9200", List.of("ca", "own"), false));
+                .isEqualTo(
+                        new Connection("https://es-http.ns.svc:9200", List.of("ca", "own"), false, Optional.empty()));
     }
 
     @Test

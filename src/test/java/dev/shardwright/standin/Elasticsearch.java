@@ -8,11 +8,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 
 /** A client for the cluster in the settings. */
 final class Elasticsearch {
@@ -22,7 +24,8 @@ final class Elasticsearch {
     private final List<String> hosts;
     private final Optional<String> own;
     private final Duration timeout;
-    private final HttpClient client;
+    private final HttpClient ownClient;
+    private final HttpClient usersClient;
 
     /** A response of Elasticsearch. */
     record Answer(int status, JsonNode body) {
@@ -45,12 +48,24 @@ final class Elasticsearch {
                         .map(user -> basic(
                                 user, settings.text("elasticsearch.password").orElse(""))));
         timeout = settings.duration("elasticsearch.requestTimeout", TIMEOUT);
-        client = HttpClient.newBuilder()
+        Optional<String> certificate = settings.text("elasticsearch.ssl.certificate");
+        Optional<String> key = settings.text("elasticsearch.ssl.key");
+        ownClient = certificate.isPresent() && key.isPresent()
+                ? client(settings, timeout, Pem.keys(Path.of(certificate.get()), Path.of(key.get())))
+                : client(settings, timeout);
+        usersClient =
+                settings.flag("elasticsearch.ssl.alwaysPresentCertificate") ? ownClient : client(settings, timeout);
+    }
+
+    private static HttpClient client(Settings settings, Duration timeout, KeyManager... keys)
+            throws IOException, GeneralSecurityException {
+        return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(timeout)
                 .sslContext(Pem.client(
                         settings.list("elasticsearch.ssl.certificateAuthorities"),
-                        settings.text("elasticsearch.ssl.verificationMode").orElse("full")))
+                        settings.text("elasticsearch.ssl.verificationMode").orElse("full"),
+                        keys))
                 .build();
     }
 
@@ -60,16 +75,17 @@ final class Elasticsearch {
 
     /** Sends a request with Kibana's own credentials. */
     Answer send(String method, String path, Object body) throws IOException {
-        return send(own, method, path, body);
+        return send(ownClient, own, method, path, body);
     }
 
     /** Sends a request with the credentials of a Kibana user. */
     Answer sendAs(String authorization, String method, String path, Object body) throws IOException {
-        return send(Optional.of(authorization), method, path, body);
+        return send(usersClient, Optional.of(authorization), method, path, body);
     }
 
     /** Returns the response of the first reachable host. */
-    private Answer send(Optional<String> authorization, String method, String path, Object body) throws IOException {
+    private Answer send(HttpClient client, Optional<String> authorization, String method, String path, Object body)
+            throws IOException {
         IOException failure = new IOException("elasticsearch.hosts is empty");
         for (String host : hosts) {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(host.replaceFirst("/$", "") + path))

@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -32,22 +33,26 @@ final class Pem {
 
     /** For a server with this certificate and its PKCS #8 key. */
     static SSLContext server(Path certificate, Path key) throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys(certificate, key), null, null);
+        return context;
+    }
+
+    static KeyManager[] keys(Path certificate, Path key) throws IOException, GeneralSecurityException {
         KeyStore store = emptyStore();
         List<Certificate> chain = certificates(certificate);
         store.setKeyEntry(
-                "server",
+                "own",
                 key(key, chain.getFirst().getPublicKey().getAlgorithm()),
                 NO_PASSWORD,
                 chain.toArray(Certificate[]::new));
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, NO_PASSWORD);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context;
+        return keys.getKeyManagers();
     }
 
     /** For a client that trusts these authorities. It checks the server's host name only with {@code full}. */
-    static SSLContext client(List<String> authorities, String verificationMode)
+    static SSLContext client(List<String> authorities, String verificationMode, KeyManager... keys)
             throws IOException, GeneralSecurityException {
         KeyStore store = null;
         if (!authorities.isEmpty()) {
@@ -67,7 +72,7 @@ final class Pem {
             };
         }
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, managers, null);
+        context.init(keys, managers, null);
         return context;
     }
 

@@ -2,12 +2,16 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.pods.YmlSettings;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,6 +24,8 @@ import java.util.regex.Pattern;
  */
 public final class OwnedSettings {
     static final String ROLES = "node.roles";
+
+    private static final String CLIENT_AUTHENTICATION = "xpack.security.http.ssl.client_authentication";
 
     private static final SortedMap<String, String> KEYS = new TreeMap<>();
     private static final SortedMap<String, String> PREFIXES = new TreeMap<>();
@@ -60,10 +66,15 @@ public final class OwnedSettings {
         KEYS.put("readiness.port", "the readiness probe uses it");
         KEYS.put("xpack.security.enabled", "security is always on");
         KEYS.put("xpack.security.authc.reserved_realm.enabled", "users come from the file realm; use auth.users");
+        KEYS.put(CLIENT_AUTHENTICATION, "use http.tls.clientAuthentication");
+        KEYS.put("xpack.security.http.ssl.certificate_authorities", "use http.tls.clientCAs");
+        KEYS.put("xpack.security.transport.ssl.certificate_authorities", "use transport.trustedCAs");
         PREFIXES.put("resource.reload.", "nodes need it to reload renewed certificates");
         PREFIXES.put("discovery.", "nodes find each other through the headless Service");
         PREFIXES.put("xpack.security.http.ssl.", "use http.tls");
-        PREFIXES.put("xpack.security.transport.ssl.", "the operator issues the transport certificates");
+        PREFIXES.put(
+                "xpack.security.transport.ssl.",
+                "the operator issues the transport certificates; for your own authority, use certificates.authoritySecretName");
         PREFIXES.put("xpack.security.authc.realms.file.", "use auth.users and auth.roles");
     }
 
@@ -130,11 +141,19 @@ public final class OwnedSettings {
         if (spec.placement().zoneKey() != null) {
             owned.put(AWARENESS, "zone");
         }
-        security(owned, spec.http().tls().enabled());
+        security(owned, spec.http().tls());
         return owned;
     }
 
-    private static void security(Map<String, Object> owned, boolean httpTls) {
+    /** Whether the nodes from a template refuse clients without a certificate. */
+    public static boolean requiresClientCertificates(PodTemplateSpec template) {
+        return PodFiles.settings(template)
+                .flatMap(yml -> YmlSettings.read(yml, CLIENT_AUTHENTICATION, String.class))
+                .filter("required"::equals)
+                .isPresent();
+    }
+
+    private static void security(Map<String, Object> owned, HttpTls tls) {
         owned.put("xpack.security.enabled", true);
         // The user elastic is defined in the file realm, with the password in the Secret.
         owned.put("xpack.security.authc.reserved_realm.enabled", false);
@@ -144,10 +163,16 @@ public final class OwnedSettings {
         owned.put("xpack.security.transport.ssl.certificate", PodPaths.TRANSPORT_CERTS + "/tls.crt");
         owned.put("xpack.security.transport.ssl.key", PodPaths.TRANSPORT_CERTS + "/tls.key");
         owned.put("xpack.security.transport.ssl.certificate_authorities", PodPaths.TRANSPORT_CERTS + "/ca.crt");
-        owned.put("xpack.security.http.ssl.enabled", httpTls);
-        if (httpTls) {
+        owned.put("xpack.security.http.ssl.enabled", tls.enabled());
+        if (tls.enabled()) {
             owned.put("xpack.security.http.ssl.certificate", PodPaths.HTTP_CERTS + "/tls.crt");
             owned.put("xpack.security.http.ssl.key", PodPaths.HTTP_CERTS + "/tls.key");
+        }
+        if (tls.asksClients()) {
+            owned.put(CLIENT_AUTHENTICATION, tls.clientAuthentication().name().toLowerCase(Locale.ROOT));
+            owned.put(
+                    "xpack.security.http.ssl.certificate_authorities",
+                    PodPaths.CLIENT_CERTIFICATE + "/" + Names.CLIENT_AUTHORITIES);
         }
     }
 }

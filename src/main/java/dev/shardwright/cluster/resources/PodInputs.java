@@ -2,6 +2,7 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.HttpTls.ClientAuthentication;
 import dev.shardwright.api.Kernel;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
@@ -40,7 +41,8 @@ public record PodInputs(
         String restartTrigger,
         List<String> plugins,
         PodUser podUser,
-        Integer stopDelaySeconds) {
+        Integer stopDelaySeconds,
+        ClientAuthentication clientAuthentication) {
 
     /**
      * The settings for the pods of a pool.
@@ -66,7 +68,8 @@ public record PodInputs(
                 spec.update().restartTrigger(),
                 spec.plugins(),
                 spec.podUser() == PodUser.Image ? null : spec.podUser(),
-                spec.update().stopDelaySeconds());
+                spec.update().stopDelaySeconds(),
+                spec.http().tls().asksClients() ? spec.http().tls().clientAuthentication() : null);
     }
 
     /** The name of the pool's revision: ten hexadecimal digits. */

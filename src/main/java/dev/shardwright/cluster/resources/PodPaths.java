@@ -13,6 +13,7 @@ public final class PodPaths {
     static final String HTTP_CERTS = "http-certs";
 
     static final String TRANSPORT_CERTS = "transport-certs";
+    static final String CLIENT_CERTIFICATE = "client-certificate";
     static final String FILE_REALM = "file-realm";
 
     private static final String MOUNT = "/mnt/shardwright";

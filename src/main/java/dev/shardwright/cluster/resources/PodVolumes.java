@@ -136,6 +136,12 @@ final class PodVolumes {
         if (cluster.getSpec().http().tls().enabled()) {
             secret(PodPaths.HTTP_CERTS, Names.httpCertificates(name), PodPaths.CONFIG + "/" + PodPaths.HTTP_CERTS);
         }
+        if (cluster.getSpec().http().tls().asksClients()) {
+            secret(
+                    PodPaths.CLIENT_CERTIFICATE,
+                    Names.clientCertificate(name),
+                    PodPaths.CONFIG + "/" + PodPaths.CLIENT_CERTIFICATE);
+        }
     }
 
     private void secret(String name, String secret, String path) {

@@ -2,6 +2,8 @@ package dev.shardwright.cluster.security;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.shardwright.certificates.CertificateAuthority;
+import dev.shardwright.certificates.CertificateChecks;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +26,7 @@ record Authorities(
         Optional<Instant> since) {
 
     /** The certificates of authorities that do not sign any more. Their keys are not kept. */
-    record Retired(String transport, String http) {}
+    record Retired(String transport, String http, Optional<String> client) {}
 
     enum Phase {
         /** One pair signs, and only this pair is trusted. */
@@ -52,8 +54,10 @@ record Authorities(
     }
 
     Authorities switched(Instant now) {
-        Retired retired =
-                new Retired(current.transport().certificatePem(), current.http().certificatePem());
+        Retired retired = new Retired(
+                current.transport().certificatePem(),
+                current.http().withIssuers(),
+                current.client().map(CertificateAuthority::certificatePem));
         return new Authorities(next.orElseThrow(), Optional.empty(), Optional.of(retired), trigger, Optional.of(now));
     }
 
@@ -61,7 +65,20 @@ record Authorities(
         return new Authorities(current, Optional.empty(), Optional.empty(), trigger, Optional.empty());
     }
 
-    /** The authorities for transport certificates in PEM format, first the one that signs. */
+    /** With an authority for client certificates in each pair that lacks one. */
+    Authorities withClients(String cluster, CertificateChecks checks, Instant now) {
+        return new Authorities(
+                current.withClient(cluster, checks, now),
+                next.map(pair -> pair.withClient(cluster, checks, now)),
+                previous,
+                trigger,
+                since);
+    }
+
+    /**
+     * The authorities for transport certificates in PEM format, first the one that signs. Without their issuers: every
+     * certificate below a trusted one can join the cluster.
+     */
     String trustedTransport() {
         return together(
                 current.transport().certificatePem(),
@@ -72,7 +89,16 @@ record Authorities(
     /** The authorities for HTTP certificates in PEM format, first the one that signs. */
     String trustedHttp() {
         return together(
-                current.http().certificatePem(), next.map(n -> n.http().certificatePem()), previous.map(Retired::http));
+                current.http().withIssuers(), next.map(n -> n.http().withIssuers()), previous.map(Retired::http));
+    }
+
+    /** The authorities for client certificates in PEM format, first the one that signs; empty if there are none. */
+    Optional<String> trustedClients() {
+        return current.client()
+                .map(signer -> together(
+                        signer.certificatePem(),
+                        next.flatMap(AuthorityPair::client).map(CertificateAuthority::certificatePem),
+                        previous.flatMap(Retired::client)));
     }
 
     private static String together(String signer, Optional<String> successor, Optional<String> predecessor) {

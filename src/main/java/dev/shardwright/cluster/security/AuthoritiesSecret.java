@@ -13,12 +13,16 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The certificate authorities in their Secret. */
 final class AuthoritiesSecret {
     private static final String CURRENT = "";
     private static final String NEXT = "next-";
     private static final String PREVIOUS = "previous-";
+
+    /** Exists only for an authority that the user supplied. */
+    private static final String CHAIN = "chain.crt";
 
     private AuthoritiesSecret() {}
 
@@ -48,6 +52,7 @@ final class AuthoritiesSecret {
         authorities.previous().ifPresent(previous -> {
             texts.put(PREVIOUS + "transport.crt", previous.transport());
             texts.put(PREVIOUS + "http.crt", previous.http());
+            previous.client().ifPresent(pem -> texts.put(PREVIOUS + "client.crt", pem));
         });
         Map<String, String> annotations = new HashMap<>();
         authorities.trigger().ifPresent(trigger -> annotations.put(Labels.ROTATION_TRIGGER, trigger));
@@ -65,12 +70,25 @@ final class AuthoritiesSecret {
         texts.put(prefix + "transport.key", pair.transport().privateKeyPem());
         texts.put(prefix + "http.crt", pair.http().certificatePem());
         texts.put(prefix + "http.key", pair.http().privateKeyPem());
+        pair.transport().chainPem().ifPresent(chain -> texts.put(prefix + CHAIN, chain));
+        pair.client().ifPresent(client -> {
+            texts.put(prefix + "client.crt", client.certificatePem());
+            texts.put(prefix + "client.key", client.privateKeyPem());
+        });
     }
 
     private static Optional<AuthorityPair> pair(Secret secret, String prefix, CertificateChecks checks) {
-        return authority(secret, prefix + "transport", checks)
-                .flatMap(transport ->
-                        authority(secret, prefix + "http", checks).map(http -> new AuthorityPair(transport, http)));
+        Optional<String> chain = certificate(secret, prefix + CHAIN, checks);
+        Optional<CertificateAuthority> client = authority(secret, prefix + "client", checks);
+        if ((has(secret, prefix + CHAIN) && chain.isEmpty()) || (has(secret, prefix + "client.") && client.isEmpty())) {
+            return Optional.empty();
+        }
+        UnaryOperator<CertificateAuthority> chained =
+                authority -> new CertificateAuthority(authority.certificatePem(), authority.privateKeyPem(), chain);
+        return authority(secret, prefix + "transport", checks).map(chained).flatMap(transport -> authority(
+                        secret, prefix + "http", checks)
+                .map(chained)
+                .map(http -> new AuthorityPair(transport, http, client)));
     }
 
     private static Optional<CertificateAuthority> authority(Secret secret, String kind, CertificateChecks checks) {
@@ -80,9 +98,9 @@ final class AuthoritiesSecret {
     }
 
     private static Optional<Retired> retired(Secret secret, CertificateChecks checks) {
-        return certificate(secret, PREVIOUS + "transport.crt", checks)
-                .flatMap(transport ->
-                        certificate(secret, PREVIOUS + "http.crt", checks).map(http -> new Retired(transport, http)));
+        return certificate(secret, PREVIOUS + "transport.crt", checks).flatMap(transport -> certificate(
+                        secret, PREVIOUS + "http.crt", checks)
+                .map(http -> new Retired(transport, http, certificate(secret, PREVIOUS + "client.crt", checks))));
     }
 
     private static Optional<String> certificate(Secret secret, String key, CertificateChecks checks) {

@@ -5,9 +5,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.certificates.CertificateAuthority;
-import dev.shardwright.certificates.CertificateAuthority.AuthorityExpiredException;
 import dev.shardwright.certificates.CertificateChecks;
-import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RotationContext.Leaf;
 import dev.shardwright.kubernetes.ClusterDomain;
@@ -35,6 +33,7 @@ final class CertificateManager {
     private final AddedAuthorities trustedCAs;
     private final boolean published;
     private final StoredCertificate http;
+    private final ClientCertificate client;
     private final List<Problem> warnings = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
@@ -57,6 +56,7 @@ final class CertificateManager {
         this.trustedCAs = AddedAuthorities.in(transportSecret, "ca.crt");
         // Everything but the Secret that nodes mount has only the cluster's own authorities.
         this.transport = mounted.trusting(mounted.trust().map(trustedCAs::without));
+        this.client = ClientCertificate.of(cluster, existing.apply(Names.clientCertificate(name)));
         this.published = existing.apply(Names.transportAuthority(name)).isPresent();
         this.http = StoredCertificate.of(Names.httpCertificates(name), existing.apply(Names.httpCertificates(name)));
     }
@@ -86,35 +86,62 @@ final class CertificateManager {
         if (stored.isEmpty() && transport.isUsable()) {
             return withoutAuthorities();
         }
-        Optional<String> trigger =
-                Optional.ofNullable(cluster.getSpec().certificates().rotationTrigger());
-        Authorities before = stored.orElseGet(() ->
-                Authorities.first(AuthorityPair.create(cluster.getMetadata().getName(), checks, now), trigger));
-        RotationContext context = new RotationContext(before, leaves(before), trigger, loaded, checks, now);
-        Authorities authorities =
-                RotationStep.of(context).take(context, cluster.getMetadata().getName());
-
+        String name = cluster.getMetadata().getName();
         CertificateNames names = new CertificateNames(cluster, ClusterDomain.current());
         names.invalid()
-                .forEach(name -> problems.add(new Problem(
+                .forEach(invalid -> problems.add(new Problem(
                         ConditionReason.InvalidSpec,
-                        "spec.http.tls.subjectAltNames: " + name + " is neither a host name nor an IP address: correct"
-                                + " or remove it")));
-        StoredCertificate newTransport =
-                issued(transport, authorities.current().transport(), authorities.trustedTransport(), names.transport());
-        Optional<StoredCertificate> newHttp = supplied()
-                .or(() -> tls.enabled() && tls.secretName() == null
-                        ? Optional.of(
-                                issued(http, authorities.current().http(), authorities.trustedHttp(), names.http()))
-                        : Optional.empty());
-        RotationContext after = new RotationContext(authorities, leaves(authorities), trigger, loaded, checks, now);
+                        "spec.http.tls.subjectAltNames: " + invalid
+                                + " is neither a host name nor an IP address: correct" + " or remove it")));
+        Optional<CertificateAuthority> supplied = Optional.empty();
+        Optional<UserAuthority> offered = userAuthority(names);
+        if (offered.orElse(null) instanceof UserAuthority.Valid(var authority)) {
+            supplied = Optional.of(authority);
+        } else if (offered.orElse(null) instanceof UserAuthority.Invalid invalid) {
+            if (stored.isEmpty()) {
+                problems.add(invalid.problem());
+                return new Result(List.of(), List.of(), Optional.empty(), List.of(), false, warnings, problems);
+            }
+            warnings.add(invalid.warning());
+            supplied = stored.get().current().supplied();
+        }
+        Authorities before = stored.isPresent()
+                ? stored.get()
+                : Authorities.first(AuthorityPair.create(name, supplied, checks, now), trigger());
+        RotationContext context = context(withClients(before), supplied, loaded);
+        RotationStep step = RotationStep.of(context);
+        Authorities authorities = withClients(step.take(context, name));
+
+        CertificateIssuer issuer = new CertificateIssuer(name, authorities, step, checks, now, warnings::add);
         return kept(
-                Optional.of(AuthoritiesSecret.write(cluster, authorities)),
-                Optional.of(newTransport),
-                newHttp,
-                Optional.of(authorities.trustedHttp()),
-                CertificateStatuses.describe(after),
-                authorities.phase() != Authorities.Phase.Stable);
+                Optional.of(context(authorities, supplied, loaded)),
+                issuer.transport(transport, names.transport()),
+                supplied().or(() -> issuesHttp() ? Optional.of(issuer.http(http, names.http())) : Optional.empty()),
+                issuer.client(client.stored(), client.names()));
+    }
+
+    private Optional<UserAuthority> userAuthority(CertificateNames names) {
+        return Optional.ofNullable(cluster.getSpec().certificates().authoritySecretName())
+                .map(source -> UserAuthority.of(
+                        source,
+                        sources.secrets().apply(source),
+                        issuesHttp() ? List.of(names.transport(), names.http()) : List.of(names.transport()),
+                        checks,
+                        now));
+    }
+
+    private Authorities withClients(Authorities authorities) {
+        return tls.asksClients() || authorities.current().client().isPresent()
+                ? authorities.withClients(cluster.getMetadata().getName(), checks, now)
+                : authorities;
+    }
+
+    private Optional<String> trigger() {
+        return Optional.ofNullable(cluster.getSpec().certificates().rotationTrigger());
+    }
+
+    private boolean issuesHttp() {
+        return tls.enabled() && tls.secretName() == null;
     }
 
     /**
@@ -130,36 +157,53 @@ final class CertificateManager {
                         + " from a backup. Or delete it and " + Names.transportCertificates(name)
                         + ": the operator then creates new certificate authorities, and the nodes cannot connect to"
                         + " each other for one or two minutes"));
-        Optional<StoredCertificate> newHttp = supplied()
-                .or(() -> Optional.of(http).filter(c -> tls.enabled() && tls.secretName() == null && c.isUsable()));
-        return kept(Optional.empty(), Optional.of(transport), newHttp, Optional.empty(), Optional.empty(), false);
+        Optional<StoredCertificate> newClient = Optional.of(client.stored()).filter(StoredCertificate::isUsable);
+        if (tls.asksClients() && newClient.isEmpty()) {
+            problems.add(new Problem(
+                    ConditionReason.SecretMissing,
+                    "spec.http.tls.clientAuthentication: the operator cannot issue a client certificate without Secret "
+                            + Names.authorities(name) + ": see the condition CredentialsValid"));
+        }
+        Optional<StoredCertificate> newHttp =
+                supplied().or(() -> Optional.of(http).filter(c -> issuesHttp() && c.isUsable()));
+        return kept(Optional.empty(), transport, newHttp, newClient);
     }
 
+    /** @param rotation the authorities after this reconcile; empty if they are lost */
     private Result kept(
-            Optional<Secret> authorities,
-            Optional<StoredCertificate> newTransport,
+            Optional<RotationContext> rotation,
+            StoredCertificate newTransport,
             Optional<StoredCertificate> newHttp,
-            Optional<String> ownAuthorities,
-            Optional<String> rotation,
-            boolean rotating) {
+            Optional<StoredCertificate> newClient) {
+        Optional<Authorities> authorities = rotation.map(RotationContext::authorities);
         List<Secret> secrets = new ArrayList<>();
-        authorities.ifPresent(secrets::add);
-        newTransport.filter(StoredCertificate::isUsable).ifPresent(c -> secrets.add(transportSecret(c)));
+        authorities.ifPresent(a -> secrets.add(AuthoritiesSecret.write(cluster, a)));
+        if (newTransport.isUsable()) {
+            secrets.add(transportSecret(newTransport));
+        }
         newHttp.filter(StoredCertificate::isUsable).ifPresent(c -> secrets.add(c.secret(cluster)));
-        newTransport.flatMap(this::publishedAuthority).ifPresent(secrets::add);
+        newClient
+                .filter(StoredCertificate::isUsable)
+                .ifPresent(c -> secrets.add(
+                        client.secret(c, newHttp.flatMap(StoredCertificate::trust), sources, warnings::add)));
+        publishedAuthority(newTransport).ifPresent(secrets::add);
         // Nodes reload a new certificate within a minute or two. Until then, they use a certificate from one of the
         // operator's authorities.
         List<String> trusted = new ArrayList<>();
         newHttp.flatMap(StoredCertificate::trust).ifPresent(trusted::add);
-        ownAuthorities.filter(pem -> tls.enabled() && !trusted.contains(pem)).ifPresent(trusted::add);
+        authorities
+                .map(Authorities::trustedHttp)
+                .filter(pem -> tls.enabled() && !trusted.contains(pem))
+                .ifPresent(trusted::add);
         Optional<String> pinned =
                 Optional.ofNullable(tls.secretName()).flatMap(own -> newHttp.flatMap(StoredCertificate::certificate));
         return new Result(
                 secrets,
                 List.copyOf(trusted),
                 pinned,
-                CertificateStatuses.of(newTransport, newHttp, tls.secretName() != null, rotation, checks),
-                rotating,
+                new CertificateStatuses(rotation, checks)
+                        .of(newTransport, newHttp, tls.secretName() != null, newClient.filter(c -> tls.asksClients())),
+                authorities.filter(a -> a.phase() != Authorities.Phase.Stable).isPresent(),
                 warnings,
                 problems);
     }
@@ -180,33 +224,24 @@ final class CertificateManager {
                 .map(own -> SecretData.of(cluster, name, Map.of("ca.crt", own)));
     }
 
-    private List<Leaf> leaves(Authorities authorities) {
+    private RotationContext context(
+            Authorities authorities,
+            Optional<CertificateAuthority> supplied,
+            Optional<Map<String, Set<String>>> loaded) {
+        AuthorityPair signers = authorities.current();
         List<Leaf> leaves = new ArrayList<>();
-        leaves.add(new Leaf(
-                authorities.current().transport(),
-                authorities.trustedTransport(),
-                transport.certificate(),
-                transport.trust()));
-        if (tls.enabled() && tls.secretName() == null) {
-            leaves.add(new Leaf(
-                    authorities.current().http(), authorities.trustedHttp(), http.certificate(), http.trust()));
+        leaves.add(leaf(signers.transport(), authorities.trustedTransport(), transport));
+        if (issuesHttp()) {
+            leaves.add(leaf(signers.http(), authorities.trustedHttp(), http));
         }
-        return leaves;
+        Optional<Leaf> ofClients = signers.client()
+                .map(signer -> leaf(signer, authorities.trustedClients().orElseThrow(), client.stored()));
+        return new RotationContext(
+                authorities, leaves, ofClients, tls.asksClients(), supplied, trigger(), loaded, checks, now);
     }
 
-    private StoredCertificate issued(
-            StoredCertificate stored, CertificateAuthority authority, String trusted, LeafRequest names) {
-        try {
-            return stored.issuedBy(authority, trusted, names, checks, now);
-        } catch (AuthorityExpiredException e) {
-            String name = cluster.getMetadata().getName();
-            warnings.add(new Problem(
-                    ConditionReason.AuthorityExpired,
-                    "Secret " + Names.authorities(name) + ": " + e.getMessage() + ", and Secret " + stored.name()
-                            + " cannot be renewed. Delete " + Names.authorities(name) + " and "
-                            + Names.transportCertificates(name) + ": the operator creates new ones"));
-            return stored;
-        }
+    private static Leaf leaf(CertificateAuthority signer, String wantedTrust, StoredCertificate stored) {
+        return new Leaf(signer, wantedTrust, stored.certificate(), stored.trust());
     }
 
     private Optional<StoredCertificate> supplied() {

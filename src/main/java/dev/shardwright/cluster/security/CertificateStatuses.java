@@ -1,33 +1,39 @@
 package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.CertificateStatus;
+import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.kubernetes.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The entries for certificates in the status. */
-final class CertificateStatuses {
+/**
+ * The entries for certificates in the status.
+ *
+ * @param rotation the authorities and the state of their replacement; empty if they are lost
+ */
+record CertificateStatuses(Optional<RotationContext> rotation, CertificateChecks checks) {
     private static final int NAMED = 3;
 
-    private CertificateStatuses() {}
-
-    /** Each certificate with the authority that signed it. The operator does not replace the user's own authority. */
-    static List<CertificateStatus> of(
-            Optional<StoredCertificate> transport,
+    /** Each certificate with the authority that signed it. The operator does not replace that of the user's own certificate. */
+    List<CertificateStatus> of(
+            StoredCertificate transport,
             Optional<StoredCertificate> http,
             boolean ownHttp,
-            Optional<String> rotation,
-            CertificateChecks checks) {
-        Optional<String> httpRotation = ownHttp ? Optional.empty() : rotation;
-        return Stream.concat(of("transport", transport, rotation, checks), of("http", http, httpRotation, checks))
-                .toList();
+            Optional<StoredCertificate> client) {
+        Optional<AuthorityPair> signers =
+                rotation.map(context -> context.authorities().current());
+        List<CertificateStatus> statuses =
+                new ArrayList<>(of("transport", transport, signers.map(AuthorityPair::transport)));
+        http.ifPresent(
+                c -> statuses.addAll(of("http", c, signers.filter(s -> !ownHttp).map(AuthorityPair::http))));
+        client.ifPresent(c -> statuses.addAll(of("client", c, signers.flatMap(AuthorityPair::client))));
+        return List.copyOf(statuses);
     }
 
     /** The progress of a replacement for messages; empty if there is none. */
-    static Optional<String> describe(RotationContext context) {
+    private static Optional<String> describe(RotationContext context) {
         String since = context.authorities().since().map(s -> " since " + s).orElse("");
         return switch (context.authorities().phase()) {
             case Stable -> Optional.empty();
@@ -40,17 +46,21 @@ final class CertificateStatuses {
         };
     }
 
-    private static Stream<CertificateStatus> of(
-            String name, Optional<StoredCertificate> certificate, Optional<String> rotation, CertificateChecks checks) {
+    /** An authority ends with the first of its issuers. */
+    private List<CertificateStatus> of(
+            String name, StoredCertificate certificate, Optional<CertificateAuthority> signer) {
         List<CertificateStatus> statuses = new ArrayList<>();
-        end(certificate.flatMap(StoredCertificate::certificate), checks)
-                .ifPresent(end -> statuses.add(new CertificateStatus(name, end, null)));
-        end(certificate.flatMap(StoredCertificate::trust), checks)
-                .ifPresent(end -> statuses.add(new CertificateStatus(name + "-ca", end, rotation.orElse(null))));
-        return statuses.stream();
+        end(certificate.certificate()).ifPresent(end -> statuses.add(new CertificateStatus(name, end, null)));
+        String progress = signer.flatMap(s -> rotation)
+                .flatMap(CertificateStatuses::describe)
+                .orElse(null);
+        signer.map(authority -> checks.chain(authority).ends().toString())
+                .or(() -> end(certificate.trust()))
+                .ifPresent(end -> statuses.add(new CertificateStatus(name + "-ca", end, progress)));
+        return statuses;
     }
 
-    private static Optional<String> end(Optional<String> pem, CertificateChecks checks) {
+    private Optional<String> end(Optional<String> pem) {
         return pem.flatMap(checks::info).map(info -> info.notAfter().toString());
     }
 

@@ -1,13 +1,20 @@
 package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.CertificateStatus;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The Secrets of a cluster.
@@ -45,6 +52,39 @@ public record Credentials(
 
     /** The user of the readiness probe in old versions. */
     public static final String PROBE_USER = "shardwright-probe";
+
+    /**
+     * The certificate for nodes that ask for one. It is the stored one: a new one that cannot be stored, for example
+     * while the cluster is paused, would be different in each reconcile.
+     */
+    private Optional<IssuedCertificate> clientCertificate(ElasticCluster cluster) {
+        String name = Names.clientCertificate(cluster.getMetadata().getName());
+        StoredCertificate client =
+                StoredCertificate.of(name, stored.apply(name).filter(s -> Ownership.isOurs(cluster, s)));
+        return client.certificate().flatMap(pem -> client.key().map(key -> new IssuedCertificate(pem, key)));
+    }
+
+    /** The operator's user, and its trust, for requests to these nodes. */
+    public Target target(ElasticCluster cluster, List<Endpoint> nodes) {
+        boolean tls = cluster.getSpec().http().tls().enabled();
+        return new Target(nodes, tls, OPERATOR_USER, operatorPassword, trustedCertificates, pinnedCertificate)
+                .presenting(clientCertificate(cluster));
+    }
+
+    public Credentials with(Problem problem) {
+        return new Credentials(
+                secrets,
+                stored,
+                operatorPassword,
+                trustedCertificates,
+                pinnedCertificate,
+                secureSettingsGeneration,
+                secureSettingsChange,
+                certificates,
+                rotating,
+                Stream.concat(problems.stream(), Stream.of(problem)).toList(),
+                warnings);
+    }
 
     /** Without the password, because this text may be written to a log. */
     @Override

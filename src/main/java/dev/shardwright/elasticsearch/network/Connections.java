@@ -84,7 +84,8 @@ public final class Connections {
             TlsTrust trust =
                     switch (target.trust()) {
                         case Trust.Public() -> TlsTrust.ofPublicAuthorities();
-                        case Trust.Given(var caPems, var pinnedLeafPem) -> TlsTrust.of(caPems, pinnedLeafPem);
+                        case Trust.Given(var caPems, var pinnedLeafPem, var own) ->
+                            TlsTrust.of(caPems, pinnedLeafPem, own);
                     };
             pool.setTlsSocketStrategy(
                     new DefaultClientTlsStrategy(trust.context(), HostnameVerificationPolicy.CLIENT, trust.verifier()));

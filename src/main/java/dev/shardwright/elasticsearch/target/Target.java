@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.target;
 
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,23 @@ public record Target(List<Endpoint> endpoints, boolean tls, Authentication authe
     public static Target outside(BaseUrl url, Authentication authentication, Trust trust) {
         return new Target(
                 List.of(Endpoint.named(url.host(), url.port())), url.tls(), authentication, trust, url.prefix());
+    }
+
+    /** The same target, with a certificate for nodes that ask for one. */
+    public Target presenting(Optional<IssuedCertificate> client) {
+        return trust instanceof Trust.Given given
+                ? new Target(
+                        endpoints,
+                        tls,
+                        authentication,
+                        new Trust.Given(given.caPems(), given.pinnedLeafPem(), client),
+                        prefix)
+                : this;
+    }
+
+    /** The certificate for nodes that ask for one. */
+    public Optional<IssuedCertificate> clientCertificate() {
+        return tls && trust instanceof Trust.Given given ? given.client() : Optional.empty();
     }
 
     /** The addresses of its nodes, as messages show them. */

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.target;
 
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,13 @@ public sealed interface Trust {
      * @param caPems the certificates of the authorities
      * @param pinnedLeafPem a server certificate that is accepted whatever its names are, see {@link
      *     dev.shardwright.certificates.TlsTrust}
+     * @param client the certificate with which the client answers if such a server asks for one
      */
-    record Given(List<String> caPems, Optional<String> pinnedLeafPem) implements Trust {}
+    record Given(List<String> caPems, Optional<String> pinnedLeafPem, Optional<IssuedCertificate> client)
+            implements Trust {
+        /** Without a client certificate. */
+        public Given(List<String> caPems, Optional<String> pinnedLeafPem) {
+            this(caPems, pinnedLeafPem, Optional.empty());
+        }
+    }
 }

@@ -46,6 +46,7 @@ public record KibanaInputs(
         all.put("podTemplate", spec.podTemplate());
         all.put("labels", spec.metadata().labels());
         all.put("annotations", spec.metadata().annotations());
+        connection.client().ifPresent(client -> all.put("clientCertificate", client.certificatePem()));
         certificate.ifPresent(pem -> all.put("certificate", pem));
         Optional.ofNullable(spec.image()).ifPresent(image -> all.put("image", image));
         Optional.ofNullable(spec.publicBaseUrl()).ifPresent(url -> all.put("publicBaseUrl", url));

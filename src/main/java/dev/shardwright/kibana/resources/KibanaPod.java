@@ -37,6 +37,8 @@ final class KibanaPod {
     private static final String HOME = "/usr/share/kibana";
     private static final String CONFIG = HOME + "/config";
     static final String AUTHORITIES = CONFIG + "/" + AUTHORITIES_FILE;
+    static final String CLIENT_CERTIFICATE_FILE = "elasticsearch-client.crt";
+    static final String CLIENT_KEY_FILE = "elasticsearch-client.key";
     static final String CERTIFICATES = CONFIG + "/http-certs";
 
     private static final long USER = 1000;
@@ -175,10 +177,7 @@ final class KibanaPod {
     private static List<VolumeMount> mounts(KibanaInputs inputs) {
         List<VolumeMount> mounts = new ArrayList<>();
         // Single files: the image has others in this directory.
-        mounts.add(file(YML, CONFIG + "/" + YML));
-        if (!inputs.connection().authorities().isEmpty()) {
-            mounts.add(file(AUTHORITIES_FILE, AUTHORITIES));
-        }
+        files(inputs.connection()).forEach(name -> mounts.add(file(name, path(name))));
         if (inputs.certificate().isPresent()) {
             mounts.add(new VolumeMountBuilder()
                     .withName("http-certs")
@@ -190,6 +189,21 @@ final class KibanaPod {
         mounts.add(directory("logs", HOME + "/logs"));
         mounts.add(directory("tmp", "/tmp"));
         return mounts;
+    }
+
+    static String path(String file) {
+        return CONFIG + "/" + file;
+    }
+
+    private static List<String> files(Connection connection) {
+        List<String> files = new ArrayList<>(List.of(YML));
+        if (!connection.authorities().isEmpty()) {
+            files.add(AUTHORITIES_FILE);
+        }
+        if (connection.client().isPresent()) {
+            files.addAll(List.of(CLIENT_CERTIFICATE_FILE, CLIENT_KEY_FILE));
+        }
+        return files;
     }
 
     private static VolumeMount file(String name, String path) {
@@ -208,11 +222,9 @@ final class KibanaPod {
     private static List<Volume> volumes(KibanaInputs inputs, String revision) {
         String name = inputs.kibana().getMetadata().getName();
         List<Volume> volumes = new ArrayList<>();
-        List<String> files =
-                inputs.connection().authorities().isEmpty() ? List.of(YML) : List.of(YML, AUTHORITIES_FILE);
         volumes.add(new VolumeBuilder(secret("config", KibanaNames.config(name)))
                 .editSecret()
-                .withItems(files.stream()
+                .withItems(files(inputs.connection()).stream()
                         .map(file -> new KeyToPath(key(revision, file), null, file))
                         .toList())
                 .endSecret()

@@ -45,10 +45,22 @@ public final class KibanaYml {
             settings.put("status.allowAnonymous", true);
         }
         settings.putAll(elasticsearch(inputs.connection(), inputs.login()));
+        inputs.connection().client().ifPresent(client -> presentCertificate(settings));
         settings.putAll(inputs.keys());
         settings.computeIfPresent(
                 KeysRule.EARLIER, (name, keys) -> without(inputs.keys().get(KeysRule.SAVED_OBJECTS), keys));
         return YmlSettings.write(settings);
+    }
+
+    /** Without the last setting, Kibana shows no certificate in the requests of its users. The settings for a certificate
+     * of the user are left alone: it may be a login, which must not be passed on to all users of Kibana. */
+    private static void presentCertificate(Map<String, Object> settings) {
+        if (!settings.containsKey("elasticsearch.ssl.certificate")
+                && !settings.containsKey("elasticsearch.ssl.keystore.path")) {
+            settings.put("elasticsearch.ssl.certificate", KibanaPod.path(KibanaPod.CLIENT_CERTIFICATE_FILE));
+            settings.put("elasticsearch.ssl.key", KibanaPod.path(KibanaPod.CLIENT_KEY_FILE));
+            settings.putIfAbsent("elasticsearch.ssl.alwaysPresentCertificate", true);
+        }
     }
 
     /** Kibana does not start if the earlier keys contain the current one, as they do before a user changes the key. */

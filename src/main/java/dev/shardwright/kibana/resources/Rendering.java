@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The configuration and the pod template of a Kibana, as its Secret stores them. They are created again only when an input
@@ -31,7 +32,7 @@ public record Rendering(String revision, Map<String, String> texts, PodTemplateS
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TEMPLATE = "pod-template.json";
 
-    /** The digest of the trusted certificate authorities. */
+    /** The digest of the trusted certificate authorities and of the client certificate. */
     private static final String TRUST = "trusted-authorities";
 
     /**
@@ -54,8 +55,15 @@ public record Rendering(String revision, Map<String, String> texts, PodTemplateS
                     KibanaPod.key(revision, KibanaPod.AUTHORITIES_FILE),
                     String.join("\n", inputs.connection().authorities()));
         }
+        inputs.connection().client().ifPresent(client -> {
+            texts.put(KibanaPod.key(revision, KibanaPod.CLIENT_CERTIFICATE_FILE), client.certificatePem());
+            texts.put(KibanaPod.key(revision, KibanaPod.CLIENT_KEY_FILE), client.privateKeyPem());
+        });
         texts.put(TEMPLATE, write(template));
-        texts.put(TRUST, KibanaTrust.digest(inputs.connection().authorities()));
+        texts.put(
+                TRUST,
+                KibanaTrust.digest(
+                        inputs.connection().authorities(), inputs.connection().client()));
         return new Rendering(revision, texts, template);
     }
 
@@ -86,7 +94,12 @@ public record Rendering(String revision, Map<String, String> texts, PodTemplateS
     }
 
     private static boolean isFile(String key) {
-        return key.endsWith("-" + KibanaPod.YML) || key.endsWith("-" + KibanaPod.AUTHORITIES_FILE);
+        return Stream.of(
+                        KibanaPod.YML,
+                        KibanaPod.AUTHORITIES_FILE,
+                        KibanaPod.CLIENT_CERTIFICATE_FILE,
+                        KibanaPod.CLIENT_KEY_FILE)
+                .anyMatch(file -> key.endsWith("-" + file));
     }
 
     /**

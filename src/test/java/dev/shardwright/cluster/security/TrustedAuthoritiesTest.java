@@ -8,6 +8,8 @@ import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.cluster.plan.Problem;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,6 +48,31 @@ class TrustedAuthoritiesTest {
         store.specify("");
         store.reconcile();
         assertThat(store.own.get("es-transport-certs").getData()).isEqualTo(before);
+    }
+
+    @Test
+    void twoClustersConnectWhenEachTrustsTheOther() {
+        Store other = new Store();
+        for (Store cluster : List.of(store, other)) {
+            cluster.now = Instant.now();
+            cluster.specify("transport: {trustedCAs: [{configMapName: other}]}");
+            cluster.reconcile();
+        }
+        for (Store cluster : List.of(store, other)) {
+            assertThat(transport(store).connectsTo(transport(other), true)).isFalse();
+            Store peer = cluster.equals(store) ? other : store;
+            cluster.configMap(
+                    "other",
+                    Map.of(
+                            "ca.crt",
+                            peer.text("es-transport-authority", "ca.crt").orElseThrow()));
+            cluster.reconcile();
+        }
+        assertThat(transport(store).connectsTo(transport(other), true)).isTrue();
+    }
+
+    private static TlsPeer transport(Store cluster) {
+        return TlsPeer.of(cluster, "es-transport-certs");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.shardwright.kibana.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.Login;
@@ -32,6 +33,7 @@ class RenderingTest {
     private String version = "8.19.21";
     private String certificate = "pem";
     private Map<String, String> secure = Map.of();
+    private Optional<IssuedCertificate> client = Optional.empty();
 
     /**
      * If this digest changes, the next version of the operator restarts all Kibanas. Add new fields only if they are
@@ -42,6 +44,23 @@ class RenderingTest {
         assertThat(inputs().revision()).isEqualTo("be2b687acf");
         fields = "basePath: /kibana\nconfig: {telemetry.optIn: false}\nresources: {limits: {memory: 3Gi}}\n";
         assertThat(inputs().revision()).isEqualTo("6af3818351");
+    }
+
+    @Test
+    void clientCertificateIsShownInAllRequestsUnlessTheUserHasOne() {
+        String without = inputs().revision();
+        client = Optional.of(new IssuedCertificate("certificate", "key"));
+        Rendering rendering = Rendering.of(inputs(), Optional.empty(), REGISTRY);
+        assertThat(rendering.revision()).isNotEqualTo(without);
+        assertThat(rendering.texts()).containsEntry(rendering.revision() + "-elasticsearch-client.key", "key");
+        assertThat(rendering.yml())
+                .contains("\"elasticsearch.ssl.key\": \"/usr/share/kibana/config/elasticsearch-client.key\"")
+                .contains("\"elasticsearch.ssl.alwaysPresentCertificate\": true");
+        assertThat(main(rendering.template()).getVolumeMounts())
+                .anyMatch(mount -> mount.getMountPath().equals("/usr/share/kibana/config/elasticsearch-client.key"));
+
+        fields = "config: {elasticsearch.ssl: {certificate: /own/tls.crt, key: /own/tls.key}}";
+        assertThat(yml()).contains("/own/tls.key").doesNotContain("elasticsearch-client", "alwaysPresentCertificate");
     }
 
     @Test
@@ -241,7 +260,7 @@ class RenderingTest {
         return new KibanaInputs(
                 kibana,
                 ElasticVersion.parse(version).orElseThrow(),
-                new Connection("https://es-http.ns.svc:9200", List.of("ca"), true),
+                new Connection("https://es-http.ns.svc:9200", List.of("ca"), true, client),
                 new Login("shardwright-kibana-kb-1", "secret"),
                 KEYS,
                 secure,

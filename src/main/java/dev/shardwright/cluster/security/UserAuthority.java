@@ -1,0 +1,81 @@
+package dev.shardwright.cluster.security;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.certificates.AuthorityChain;
+import dev.shardwright.certificates.CertificateAuthority;
+import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.certificates.SuppliedAuthority;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The certificate authority in the Secret of spec.certificates.authoritySecretName. */
+sealed interface UserAuthority {
+
+    /** It can issue the certificates of the cluster now. */
+    record Valid(CertificateAuthority authority) implements UserAuthority {}
+
+    /** It cannot. */
+    record Invalid(String defect, boolean missing) implements UserAuthority {
+        private static final String FIELD = "spec.certificates.authoritySecretName: ";
+        private static final String WAY_OUT = "Provide a valid certificate authority there or remove the field";
+
+        /** For a cluster that has certificates. */
+        Problem warning() {
+            return new Problem(
+                    ConditionReason.SuppliedAuthorityUnusable,
+                    FIELD + defect + ". The cluster keeps its current authority. " + WAY_OUT);
+        }
+
+        /** For a cluster that has none. */
+        Problem problem() {
+            return new Problem(
+                    missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec,
+                    FIELD + defect + ". " + WAY_OUT);
+        }
+    }
+
+    /**
+     * Reads tls.crt, tls.key and ca.crt, as cert-manager writes them, or ca.crt and ca.key, as ECK expects them.
+     *
+     * @param requests the certificates that it must issue
+     */
+    static UserAuthority of(
+            String name, Optional<Secret> secret, List<LeafRequest> requests, CertificateChecks checks, Instant now) {
+        if (secret.isEmpty()) {
+            return new Invalid("there is no Secret " + name + " in this namespace", true);
+        }
+        String files = SecretData.text(secret, "ca.key").isPresent() ? "ca." : "tls.";
+        Optional<String> key = SecretData.text(secret, files + "key");
+        SuppliedAuthority read = checks.suppliedAuthority(
+                SecretData.text(secret, files + "crt"), key, SecretData.text(secret, "ca.crt"));
+        return switch (read) {
+            case SuppliedAuthority.Unusable(String defect) ->
+                new Invalid("Secret " + name + ": " + defect.replace("tls.", files), key.isEmpty());
+            case SuppliedAuthority.Usable usable -> {
+                CertificateAuthority authority = usable.with(key.orElseThrow());
+                yield defect(checks.chain(authority), requests, now)
+                        .<UserAuthority>map(defect -> new Invalid("Secret " + name + ": " + defect, false))
+                        .orElseGet(() -> new Valid(authority));
+            }
+        };
+    }
+
+    private static Optional<String> defect(AuthorityChain chain, List<LeafRequest> requests, Instant now) {
+        if (!now.isBefore(chain.ends())) {
+            return Optional.of("the authority or one of its issuers expired at " + chain.ends());
+        }
+        if (!chain.hasBegun(now)) {
+            return Optional.of("the authority or one of its issuers is not valid yet");
+        }
+        return requests.stream()
+                .flatMap(request -> chain.forbiddenName(request).stream())
+                .findFirst()
+                .map(name -> "the name constraints of the authority do not allow " + name
+                        + ", which the certificate of the nodes needs");
+    }
+}
