@@ -284,6 +284,7 @@ class RevisionTest {
                 "paused",
                 "hibernate",
                 "certificates",
+                "transport",
                 "volumeRetention",
                 "networkPolicy",
                 "metadata",
