@@ -316,12 +316,14 @@ spec:
                           rule: '!has(self.subjectAltNames) || size(self.subjectAltNames)
                             == 0 || !(has(self.secretName) || (has(self.disabled)
                             && self.disabled))'
-                        - message: "http.tls: clientAuthentication and clientCAs need\
-                            \ TLS: remove them, or remove disabled: true"
-                          rule: '!(has(self.disabled) && self.disabled) || ((!has(self.clientAuthentication)
-                            || self.clientAuthentication == ''None'') && (!has(self.clientCAs)
-                            || size(self.clientCAs) == 0))'
                   type: object
+                  x-kubernetes-validations:
+                    - message: "http.tls: clientAuthentication and clientCAs need\
+                        \ TLS: remove them, or remove disabled: true"
+                      rule: '!has(self.tls) || !has(self.tls.disabled) || !self.tls.disabled
+                        || ((!has(self.tls.clientAuthentication) || self.tls.clientAuthentication
+                        == ''None'') && (!has(self.tls.clientCAs) || size(self.tls.clientCAs)
+                        == 0))'
                 image:
                   description: "Image of Elasticsearch. Default: docker.elastic.co/elasticsearch/elasticsearch:<version>,\
                     \ or the same in the registry that the operator is configured\

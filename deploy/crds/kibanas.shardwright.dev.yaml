@@ -213,11 +213,6 @@ spec:
                           rule: '!has(self.subjectAltNames) || size(self.subjectAltNames)
                             == 0 || !(has(self.secretName) || (has(self.disabled)
                             && self.disabled))'
-                        - message: "http.tls: clientAuthentication and clientCAs need\
-                            \ TLS: remove them, or remove disabled: true"
-                          rule: '!(has(self.disabled) && self.disabled) || ((!has(self.clientAuthentication)
-                            || self.clientAuthentication == ''None'') && (!has(self.clientCAs)
-                            || size(self.clientCAs) == 0))'
                   type: object
                 image:
                   description: "Image of Kibana. Default: docker.elastic.co/kibana/kibana:<version>,\

@@ -80,6 +80,12 @@ public record ElasticClusterSpec(
         @JsonPropertyDescription("Kernel settings of the hosts.")
         Kernel kernel,
 
+        @ValidationRule(
+                value = "!has(self.tls) || !has(self.tls.disabled) || !self.tls.disabled"
+                        + " || ((!has(self.tls.clientAuthentication) || self.tls.clientAuthentication == 'None')"
+                        + " && (!has(self.tls.clientCAs) || size(self.tls.clientCAs) == 0))",
+                message =
+                        "http.tls: clientAuthentication and clientCAs need TLS: remove them, or remove disabled: true")
         @JsonPropertyDescription("The HTTP port: certificate and Service.")
         Http http,
 

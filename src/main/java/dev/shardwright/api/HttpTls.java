@@ -15,11 +15,6 @@ import java.util.List;
         message = "http.tls: subjectAltNames are for the certificate that the operator issues: your own certificate"
                 + " (secretName) already has its names; remove one of the two",
         fieldPath = ".subjectAltNames")
-@ValidationRule(
-        value = "!(has(self.disabled) && self.disabled)"
-                + " || ((!has(self.clientAuthentication) || self.clientAuthentication == 'None')"
-                + " && (!has(self.clientCAs) || size(self.clientCAs) == 0))",
-        message = "http.tls: clientAuthentication and clientCAs need TLS: remove them, or remove disabled: true")
 public record HttpTls(
         @Size(min = 1, max = 253)
         @JsonPropertyDescription(
