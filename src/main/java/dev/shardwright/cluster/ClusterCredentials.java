@@ -5,6 +5,7 @@ import dev.shardwright.cluster.observation.CertificateWatch;
 import dev.shardwright.cluster.observation.ChildCaches;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
+import dev.shardwright.cluster.observation.UserSecrets;
 import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
@@ -16,6 +17,7 @@ import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -35,6 +37,7 @@ import java.util.function.Function;
  */
 record ClusterCredentials(
         ChildCaches caches,
+        UserSecrets userObjects,
         ClusterReferences references,
         CertificateWatch certificates,
         RoleWatch roleWatch,
@@ -48,6 +51,7 @@ record ClusterCredentials(
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
+        Map<String, Optional<ConfigMap>> configMaps = userObjects.configMaps(cluster);
         IdentitySupport support = IdentitySupport.of(cluster, seen);
         RepositoryNeeds repositories = RepositoryKeys.of(
                         references.repositories(cluster),
@@ -59,16 +63,25 @@ record ClusterCredentials(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
+                configMap -> configMaps.getOrDefault(configMap, Optional.empty()),
                 repositories,
                 new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
                 seen.versions(),
                 loadedCertificates(cluster, seen, now),
                 reload,
                 now);
+        Credentials checked = KibanaTrust.beforeRequiringCertificates(
+                        cluster,
+                        seen.statefulSets(),
+                        references.kibanas(cluster),
+                        credentials.target(cluster, List.of()),
+                        now)
+                .map(credentials::withProblem)
+                .orElse(credentials);
         return RoleChecks.of(cluster.getSpec().auth(), named)
                 .flatMap(checks -> roleWatch.warning(cluster, checks))
-                .map(credentials::withWarning)
-                .orElse(credentials);
+                .map(checked::withWarning)
+                .orElse(checked);
     }
 
     /** The users that resources of other kinds have in the file realm. */

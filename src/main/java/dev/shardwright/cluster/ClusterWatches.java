@@ -142,17 +142,14 @@ final class ClusterWatches implements ReconcileSteps.Background {
 
     /** The addresses and credentials for requests to a cluster. */
     private static Target target(ElasticCluster cluster, ReconcileResult result) {
-        Credentials credentials = result.credentials();
-        return new Target(
-                RunningNode.toAsk(result.seen().pods()).stream()
-                        .flatMap(p ->
-                                RunningNode.endpointOf(cluster.getMetadata().getName(), p).stream())
-                        .toList(),
-                cluster.getSpec().http().tls().enabled(),
-                Credentials.OPERATOR_USER,
-                credentials.operatorPassword(),
-                credentials.trustedCertificates(),
-                credentials.pinnedCertificate());
+        return result.credentials()
+                .target(
+                        cluster,
+                        RunningNode.toAsk(result.seen().pods()).stream()
+                                .flatMap(p -> RunningNode.endpointOf(
+                                        cluster.getMetadata().getName(), p)
+                                        .stream())
+                                .toList());
     }
 
     /** Elasticsearch verifies a repository on the nodes that hold shards or can be elected. Others do not load it. */

@@ -100,7 +100,13 @@ final class ClusterWiring implements AutoCloseable {
                 new LabelRepair(api, caches),
                 references::repositories,
                 new ClusterCredentials(
-                        caches, references, certificates, roles, directory, settings.reloadSecureSettings()),
+                        caches,
+                        userSecrets,
+                        references,
+                        certificates,
+                        roles,
+                        directory,
+                        settings.reloadSecureSettings()),
                 executor,
                 watches);
         reconciliation = new Reconciliation(steps, this::plan);

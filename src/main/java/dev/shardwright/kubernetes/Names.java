@@ -29,6 +29,9 @@ public final class Names {
     public static final int TRANSPORT_PORT = 9300;
     public static final int READINESS_PORT = 9399;
 
+    /** The key of {@link #clientCertificate} with the authorities whose clients the nodes accept. */
+    public static final String CLIENT_AUTHORITIES = "client-ca.crt";
+
     private Names() {}
 
     /** The StatefulSet of a pool. */
@@ -89,6 +92,16 @@ public final class Names {
     /** The Secret with the certificate and key for the transport port. */
     public static String transportCertificates(String cluster) {
         return cluster + "-transport-certs";
+    }
+
+    /** The Secret with only the cluster's own authorities of the transport port (ca.crt), for other clusters. */
+    public static String transportAuthority(String cluster) {
+        return cluster + "-transport-authority";
+    }
+
+    /** The Secret with the certificate and key for clients of the HTTP port. */
+    public static String clientCertificate(String cluster) {
+        return cluster + "-client-certificate";
     }
 
     /** The Secret with the password of the user elastic. */

@@ -1,8 +1,14 @@
 package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.CertificateStatus;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +56,35 @@ public record Credentials(
     /** The user of the readiness probe in old versions. */
     public static final String PROBE_USER = "shardwright-probe";
 
+    /**
+     * The certificate for nodes that ask for one. It is the stored one: a new one that cannot be stored, for example
+     * while the cluster is paused, would be different in each reconcile.
+     */
+    private Optional<IssuedCertificate> clientCertificate(ElasticCluster cluster) {
+        String name = Names.clientCertificate(cluster.getMetadata().getName());
+        StoredCertificate client =
+                StoredCertificate.of(name, stored.apply(name).filter(s -> Ownership.isOurs(cluster, s)));
+        return client.certificate().flatMap(pem -> client.key().map(key -> new IssuedCertificate(pem, key)));
+    }
+
+    /** The operator's user, and its trust, for requests to these nodes. */
+    public Target target(ElasticCluster cluster, List<Endpoint> nodes) {
+        boolean tls = cluster.getSpec().http().tls().enabled();
+        return new Target(nodes, tls, OPERATOR_USER, operatorPassword, trustedCertificates, pinnedCertificate)
+                .presenting(clientCertificate(cluster));
+    }
+
+    public Credentials withProblem(Problem problem) {
+        return with(Stream.concat(problems.stream(), Stream.of(problem)).toList(), warnings);
+    }
+
     /** The same with one more warning, after the others. */
     public Credentials withWarning(Problem warning) {
+        return with(
+                problems, Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+    }
+
+    private Credentials with(List<Problem> allProblems, List<Problem> allWarnings) {
         return new Credentials(
                 secrets,
                 stored,
@@ -62,8 +95,8 @@ public record Credentials(
                 secureSettingsChange,
                 certificates,
                 rotating,
-                problems,
-                Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+                allProblems,
+                allWarnings);
     }
 
     /** Whether the stored Secret of this name had the desired content before this reconcile. */

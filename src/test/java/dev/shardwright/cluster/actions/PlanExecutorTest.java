@@ -65,6 +65,7 @@ class PlanExecutorTest {
                         scene.wanted(),
                         name -> Optional.ofNullable(secrets.get(name)),
                         name -> Optional.empty(),
+                        name -> Optional.empty(),
                         RepositoryNeeds.NONE,
                         RealmAdditions.NONE,
                         Set.of(),

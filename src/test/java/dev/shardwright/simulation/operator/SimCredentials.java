@@ -32,6 +32,7 @@ final class SimCredentials {
                 spec.cluster(),
                 secret -> caches.get(Secret.class, SimResource.NAMESPACE, secret),
                 secret -> Optional.empty(),
+                configMap -> Optional.empty(),
                 RepositoryNeeds.NONE,
                 RealmAdditions.NONE,
                 seen.versions(),
