@@ -1,0 +1,87 @@
+package dev.shardwright.e2e.harness;
+
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static java.util.stream.Collectors.joining;
+
+import dev.shardwright.certificates.CertificateAuthority;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
+import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.cluster.security.PasswordHash;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The values for the placeholders of a {@link Source}: sizes, new certificates, and users. */
+final class SourceValues {
+    private static final Duration VALIDITY = Duration.ofDays(365);
+
+    private SourceValues() {}
+
+    static Map<String, String> of(Source source, String namespace, int nodes) {
+        int replicas = source == Source.BITNAMI ? nodes - 1 : nodes;
+        List<String> masters = IntStream.range(0, source == Source.BITNAMI ? 1 : nodes)
+                .mapToObj(i -> source.statefulSets().getFirst() + "-" + i)
+                .toList();
+        Map<String, String> values = new HashMap<>();
+        values.put("NAMESPACE", namespace);
+        values.put("IMAGE", AVAILABLE.image());
+        values.put("VERSION", AVAILABLE.newest());
+        values.put("MAJOR", AVAILABLE.newest().substring(0, AVAILABLE.newest().indexOf('.')));
+        values.put("MEMORY", NodeMemory.LIMIT);
+        values.put("HEAP", NodeMemory.OFFICIAL ? "512m" : "400m");
+        values.put("NODES", String.valueOf(nodes));
+        values.put("REPLICAS", String.valueOf(replicas));
+        values.put("MIN_AVAILABLE", String.valueOf(nodes - 1));
+        values.put("MASTER_NAMES", String.join(",", masters));
+        values.put("INITIAL_MASTERS", "initial_master_nodes: " + masters);
+        values.put("SEED_HOSTS", "shop-es-transport:9300");
+        values.put("CLUSTER_UUID", "");
+        addUsers(values);
+        addCertificates(values, source.service(), namespace, masters);
+        return values;
+    }
+
+    private static void addUsers(Map<String, String> values) {
+        String internal = "password-of-eck";
+        values.put("PASSWORD", SourceCluster.PASSWORD);
+        values.put("PASSWORD_HASH", PasswordHash.hash(SourceCluster.PASSWORD));
+        values.put("REPORTER_HASH", PasswordHash.hash(SourceCluster.REPORTER_PASSWORD));
+        values.put("INTERNAL_PASSWORD", internal);
+        values.put("INTERNAL_HASH", PasswordHash.hash(internal));
+    }
+
+    private static void addCertificates(
+            Map<String, String> values, String service, String namespace, List<String> pods) {
+        CertificateAuthority http = CertificateAuthority.create("source-http", Instant.now(), VALIDITY);
+        String qualified = service + "." + namespace;
+        IssuedCertificate server = issue(http, service, qualified, qualified + ".svc");
+        values.put("HTTP_CA", inOneLine(http.certificatePem()));
+        values.put("HTTP_CA_KEY", inOneLine(http.privateKeyPem()));
+        values.put("HTTP_CERTIFICATE", inOneLine(server.certificatePem()));
+        values.put("HTTP_KEY", inOneLine(server.privateKeyPem()));
+
+        CertificateAuthority transport = CertificateAuthority.create("source-transport", Instant.now(), VALIDITY);
+        values.put("TRANSPORT_CA", inOneLine(transport.certificatePem()));
+        values.put("TRANSPORT_CA_KEY", inOneLine(transport.privateKeyPem()));
+        values.put(
+                "NODE_CERTIFICATES",
+                pods.stream().map(pod -> entries(pod, issue(transport, pod))).collect(joining(", ")));
+    }
+
+    private static IssuedCertificate issue(CertificateAuthority authority, String... names) {
+        return authority.issue(LeafRequest.of(names[0], List.of(names)), Instant.now(), VALIDITY.minusDays(1));
+    }
+
+    private static String entries(String pod, IssuedCertificate issued) {
+        return "%s.tls.crt: \"%s\", %s.tls.key: \"%s\""
+                .formatted(pod, inOneLine(issued.certificatePem()), pod, inOneLine(issued.privateKeyPem()));
+    }
+
+    /** For a string of YAML in double quotes. */
+    private static String inOneLine(String pem) {
+        return pem.replace("\n", "\\n");
+    }
+}
