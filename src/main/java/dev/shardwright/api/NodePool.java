@@ -82,17 +82,15 @@ public record NodePool(
 
         @Required
         @Max(500)
-        @ValidationRule(
-                value = "self >= 1",
-                message = "replicas must be at least 1: to remove a pool, remove its entry from nodePools")
-        @JsonPropertyDescription(
-                "Number of nodes. With autoscaling: the initial number; the current one is in status.autoscaling.")
+        @ValidationRule(value = "self >= 0", message = "replicas must not be negative")
+        @JsonPropertyDescription("Number of nodes. With 0, the nodes are drained and removed, and the pool stays. With"
+                + " autoscaling: the initial number; the current one is in status.autoscaling.")
         Integer replicas,
 
         @Required
         @Size(max = 12)
         @JsonPropertyDescription("Roles of the nodes, as in node.roles. An empty list means coordinating-only"
-                + " nodes. At least one pool must have master, and at least one must have data or data_content."
+                + " nodes. Of the pools with nodes, at least one must have master, and one data or data_content."
                 + " Without data, a new cluster also needs data_hot: the condition Stalled reports it.")
         List<NodeRole> roles,
 
@@ -178,6 +176,11 @@ public record NodePool(
     @JsonIgnore
     public boolean isMasterEligible() {
         return roles.contains(NodeRole.MASTER);
+    }
+
+    /** Whether the volumes of its nodes hold shards or the cluster state. */
+    public boolean hasState() {
+        return holdsShards() || isMasterEligible();
     }
 
     public boolean holdsShards() {

@@ -51,6 +51,19 @@ class ScriptedStoriesTest {
         succeeds(story);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "TAKEOVER_.*")
+    @DisplayName("a takeover forms no cluster, and starts and stops only the nodes that the spec names")
+    void takeover(ScriptedStory story) {
+        succeeds(story);
+    }
+
+    @Test
+    @DisplayName("pools with replicas: 0 are drained, and keep their StatefulSets")
+    void emptyPools() {
+        succeeds(ScriptedStory.POOLS_EMPTIED);
+    }
+
     @Test
     @DisplayName("labels of all objects change without a restart, also while nodes are restarted or removed")
     void labelsChange() {

@@ -278,6 +278,20 @@ enum ScriptedStory {
         d.applyAnew(spec("master: 1, data: 1"));
         assertThat(d.awaitStalled("CannotElectMaster")).contains("used by no node: data-es-master-1, data-es-master-2");
         d.apply(spec("master: 3, data: 1"));
+    }),
+
+    /** A cluster is taken over after a full stop, and some of its nodes go back in between. */
+    TAKEOVER_BACK_AND_FORTH(spec(TakeoverScripts.POOLS), TakeoverScripts::backAndForth),
+
+    /** spec.takeover is removed before a node has moved. */
+    TAKEOVER_ENDED_TOO_EARLY(spec(TakeoverScripts.POOLS), TakeoverScripts::endedTooEarly),
+
+    /** A pool of data nodes and one of master nodes get replicas: 0. */
+    POOLS_EMPTIED(spec("master+data: 3, data: 2, master: 2"), d -> {
+        d.settle();
+        d.index(4, 1);
+        d.settle();
+        d.apply(spec("master+data: 3, data: 0, master: 0"));
     });
 
     private final String first;

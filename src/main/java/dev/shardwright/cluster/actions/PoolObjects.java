@@ -2,12 +2,14 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.Takeover;
 import dev.shardwright.cluster.actions.ClusterObjects.OwnerSpec;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.PoolTarget;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
+import dev.shardwright.cluster.resources.TakeoverStatefulSet;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.DesiredObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -69,8 +71,26 @@ final class PoolObjects {
                 StatefulSet.class,
                 origin.namespace(),
                 Names.statefulSet(origin.name(), target.name()),
-                new Inputs(origin, target, seen.secureSettings(), formed),
-                () -> PoolStatefulSet.withOffer(statefulSet(target, existing), formed)));
+                new Inputs(origin, List.of(target, takenOver()), seen.secureSettings(), formed),
+                () -> forTakeover(PoolStatefulSet.withOffer(statefulSet(target, existing), formed), target)));
+    }
+
+    private StatefulSet forTakeover(StatefulSet set, PoolTarget target) {
+        boolean hasState = target.pool().map(NodePool::hasState).orElse(true);
+        StatefulSet changed = cluster.getSpec().takesOver()
+                ? TakeoverStatefulSet.during(set, hasState)
+                : TakeoverStatefulSet.after(set);
+        return takenOver()
+                .map(uuid -> TakeoverStatefulSet.ofCluster(changed, uuid))
+                .orElse(changed);
+    }
+
+    /** The UUID of spec.takeover. The StatefulSets keep it until the status has it, also if the field is removed before. */
+    private Optional<String> takenOver() {
+        boolean recorded = cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
+        return Optional.ofNullable(cluster.getSpec().takeover())
+                .map(Takeover::clusterUUID)
+                .or(() -> recorded ? Optional.empty() : TakeoverStatefulSet.clusterOf(seen.statefulSets()));
     }
 
     /** The ConfigMap that a pod template of an earlier operator version mounts, if it was deleted. */

@@ -24,12 +24,18 @@ public enum BootstrapRule {
     ClaimsOfDifferentClusters(BootstrapRule::claimsOfDifferentClusters),
     /** The volumes hold data of another cluster than the one in the status. */
     ClaimsOfAnotherCluster(BootstrapRule::claimsOfAnotherCluster),
+    /** spec.takeover names another cluster than the status or the volume claims. */
+    TakeoverOfAnotherCluster(BootstrapRule::takeoverOfAnotherCluster),
+
     /** There are data volumes, but the volumes of the master nodes are missing. */
     MastersClaimsMissing(BootstrapRule::mastersClaimsMissing),
     /** There are volumes of master nodes, but the spec has none of these nodes. */
     MastersVolumesUnused(BootstrapRule::mastersVolumesUnused),
     /** Elasticsearch reports the UUID of another cluster. */
     ClusterIdentityChanged(BootstrapRule::clusterIdentityChanged),
+    /** The cluster runs under another owner, or did so: no bootstrap is allowed, also if there is no volume yet. */
+    TakenOver(BootstrapRule::takenOver),
+
     /** The cluster UUID is known: no new bootstrap is allowed. */
     IdentityKnown(BootstrapRule::identityKnown),
     /** Elasticsearch has just formed the cluster. */
@@ -104,10 +110,29 @@ public enum BootstrapRule {
                 view.recordedUuid()));
     }
 
+    private static Optional<BootstrapDecision> takeoverOfAnotherCluster(BootstrapView view) {
+        Optional<String> own =
+                view.recordedUuid().or(() -> view.claimUuids().stream().findFirst());
+        if (view.takeoverUuid().isEmpty() || own.isEmpty() || own.equals(view.takeoverUuid())) {
+            return Optional.empty();
+        }
+        return Optional.of(BootstrapDecision.stop(
+                TakeoverOfAnotherCluster,
+                ConditionReason.ClusterIdentityChanged,
+                "spec.takeover.clusterUUID is " + view.takeoverUuid().get() + ", but "
+                        + (view.recordedUuid().isPresent()
+                                ? "this resource belongs to cluster " + own.get()
+                                : "the volumes hold data of cluster " + byCluster(view))
+                        + ". The operator changes nothing. Correct the UUID, or use a resource of another name for"
+                        + " the takeover",
+                view.recordedUuid()));
+    }
+
+    /** Master nodes may still be with the old owner, so this and the next rule do not apply during a takeover. */
     private static Optional<BootstrapDecision> mastersClaimsMissing(BootstrapView view) {
         boolean data = view.claims().stream().anyMatch(c -> c.uuid().isPresent());
         boolean masters = view.claims().stream().anyMatch(c -> c.uuid().isPresent() && c.master());
-        if (!data || masters) {
+        if (!data || masters || view.takeoverUuid().isPresent()) {
             return Optional.empty();
         }
         return Optional.of(BootstrapDecision.stop(
@@ -127,7 +152,10 @@ public enum BootstrapRule {
                 .sorted()
                 .toList();
         boolean used = view.claims().stream().anyMatch(c -> view.wantedMasters().contains(c.node()));
-        if (view.startedBefore() || masters.isEmpty() || used) {
+        if (view.startedBefore()
+                || masters.isEmpty()
+                || used
+                || view.takeoverUuid().isPresent()) {
             return Optional.empty();
         }
         return Optional.of(BootstrapDecision.stop(
@@ -154,6 +182,16 @@ public enum BootstrapRule {
                 "Elasticsearch reports the cluster UUID " + reported.get() + ", but the UUID of this cluster is "
                         + expected.get() + ". The operator changes nothing. Find out which volumes were exchanged",
                 expected));
+    }
+
+    private static Optional<BootstrapDecision> takenOver(BootstrapView view) {
+        return view.takeoverUuid()
+                .map(uuid -> BootstrapDecision.complete(
+                        TakenOver,
+                        ConditionReason.Adopted,
+                        "cluster " + uuid + " is being taken over, so no cluster is formed",
+                        uuid,
+                        List.of()));
     }
 
     private static Optional<BootstrapDecision> identityKnown(BootstrapView view) {

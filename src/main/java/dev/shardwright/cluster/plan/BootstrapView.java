@@ -4,11 +4,13 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
+import dev.shardwright.api.Takeover;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PrepareReport;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
+import dev.shardwright.cluster.resources.TakeoverStatefulSet;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -27,7 +29,8 @@ import java.util.stream.Stream;
  * The input of the bootstrap rules.
  *
  * @param resourceUid the UID of this resource
- * @param recordedUuid the cluster UUID in the status
+ * @param takeoverUuid the cluster UUID in spec.takeover
+ * @param recordedUuid the cluster UUID in the status, or else the one that a takeover has left on the StatefulSets
  * @param recordedNames the names of the first master nodes in the status
  * @param wantedMasters the names of the master nodes in the current spec
  * @param claims the volume claims with the name of this cluster
@@ -40,6 +43,7 @@ import java.util.stream.Stream;
  */
 public record BootstrapView(
         String resourceUid,
+        Optional<String> takeoverUuid,
         Optional<String> recordedUuid,
         List<String> recordedNames,
         List<String> wantedMasters,
@@ -71,7 +75,10 @@ public record BootstrapView(
                 .toList();
         return new BootstrapView(
                 cluster.getMetadata().getUid(),
-                Optional.ofNullable(cluster.getStatus()).map(s -> s.clusterUUID()),
+                Optional.ofNullable(cluster.getSpec().takeover()).map(Takeover::clusterUUID),
+                Optional.ofNullable(cluster.getStatus())
+                        .map(s -> s.clusterUUID())
+                        .or(() -> TakeoverStatefulSet.clusterOf(seen.statefulSets())),
                 firstMasters(cluster),
                 masters,
                 seen.claims().stream().map(c -> claim(c, masters)).toList(),
@@ -103,9 +110,10 @@ public record BootstrapView(
         return uuids;
     }
 
-    /** The expected cluster UUID: from the status or, if the status has none, from the volume claims. */
+    /** The expected cluster UUID: from spec.takeover, or else from the status, or else from the volume claims. */
     Optional<String> expectedUuid() {
-        return recordedUuid.or(() -> claimUuids().stream().findFirst());
+        return takeoverUuid.or(() -> recordedUuid).or(() -> claimUuids().stream()
+                .findFirst());
     }
 
     /** The UUID that Elasticsearch reports, after a majority of the master nodes has committed it. */

@@ -24,6 +24,10 @@ final class EvictionRule {
      * @param plans the plans that are carried out now
      */
     static Optional<Boolean> allowsOne(PlanContext s, List<NodePlan> plans) {
+        // The old owner's budget does not count our pods, and the command takeover may stop a node at any time.
+        if (s.takesOver()) {
+            return Optional.of(false);
+        }
         ElasticsearchFacts facts = s.seen().elasticsearch();
         boolean notAsked = facts.equals(ElasticsearchFacts.NONE)
                 && !s.seen().statefulSets().isEmpty();

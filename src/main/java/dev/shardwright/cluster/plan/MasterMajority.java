@@ -42,7 +42,11 @@ public record MasterMajority(boolean certain, String message) {
                 .filter(t -> t.problem() == FailureKind.NO_MASTER)
                 .filter(t -> !t.at().isBefore(now.minus(BootstrapView.FRESH)));
         boolean formed = bootstrap.uuid().isPresent() && bootstrap.problem().isEmpty();
-        if (!formed || noMaster.isEmpty() || seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD)) {
+        // During a takeover, the operator does not see the volumes of all master nodes.
+        if (!formed
+                || cluster.getSpec().takesOver()
+                || noMaster.isEmpty()
+                || seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD)) {
             return Optional.empty();
         }
         Set<String> masters = masters(cluster, seen);

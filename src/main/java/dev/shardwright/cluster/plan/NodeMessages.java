@@ -78,7 +78,8 @@ final class NodeMessages {
     static String step(NodeView node, PlanContext s) {
         return switch (node.intent()) {
             case Restart -> node.restart().map(RestartReason::stepMessage).orElse("") + otherImage(node, s);
-            case Remove -> "is being removed";
+            case Remove ->
+                s.takesOver() ? "is being stopped without a drain, and its volume is kept" : "is being removed";
             default -> "";
         };
     }

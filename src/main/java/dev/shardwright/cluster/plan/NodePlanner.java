@@ -48,8 +48,10 @@ final class NodePlanner {
             return new NodePlan(node, Optional.empty(), NodeMessages.of(node, context));
         }
         for (NodeRule rule : NodeRule.values()) {
-            boolean asked =
-                    rule.appliesTo(node.intent()) && !off.contains(rule) && (!node.idle() || rule.holdsIdleNodes());
+            boolean asked = rule.appliesTo(node.intent())
+                    && !off.contains(rule)
+                    && (!node.idle() || rule.holdsIdleNodes())
+                    && (!TakeoverRules.goesBack(node, context) || rule.holdsReturningNodes());
             Optional<String> blocker = asked ? rule.blocker(node, context, chosen) : Optional.empty();
             if (blocker.isPresent()) {
                 return remember(new NodePlan(

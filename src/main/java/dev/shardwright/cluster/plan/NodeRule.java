@@ -18,6 +18,12 @@ public enum NodeRule {
     Paused(Set.of(Create, Restart, Remove), GeneralRules::paused),
     /** There must be no problem in the condition Stalled. */
     Stalled(Set.of(Create, Restart, Remove), GeneralRules::stalled),
+    /** During a takeover, the claim of a node with a master or data role must exist and have a volume. */
+    VolumeNotMoved(Set.of(Create), TakeoverRules::volumeNotMoved),
+
+    /** spec.takeover must be absent. */
+    TakeoverInProgress(Set.of(Restart), TakeoverRules::takeoverInProgress),
+
     /** There must be fewer than update.maxSurge nodes above the required number; else an old node is removed first. */
     MaxSurgeReached(Set.of(Create), GeneralRules::maxSurgeReached),
     /** The cluster must have formed and its UUID must be recorded. */
@@ -99,11 +105,17 @@ public enum NodeRule {
         return check.blocker(node, context, chosen);
     }
 
+    /** Whether this rule also blocks a node that goes back to the old owner of its cluster. */
+    boolean holdsReturningNodes() {
+        return this == Paused || this == Stalled;
+    }
+
     /** Whether this rule also blocks nodes in which Elasticsearch does not run. */
     boolean holdsIdleNodes() {
         return switch (this) {
             case Paused,
                     Stalled,
+                    VolumeNotMoved,
                     MaxSurgeReached,
                     ClusterNotFormed,
                     HigherOrdinalNotDraining,

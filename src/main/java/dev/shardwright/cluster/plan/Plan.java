@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param elasticsearchSteps changes of the Elasticsearch cluster, in order
  * @param problems why the operator changes nothing; empty if there are none
  * @param paused whether the user paused the cluster
+ * @param takesOver whether the spec has a takeover: the operator then only starts and stops the nodes that the spec names
  * @param mayAct whether the spec is applied: there is no problem, no pause, and the bootstrap is not on hold
  * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion or shutdown registration of the
  *     operator
@@ -37,6 +38,7 @@ public record Plan(
         List<ElasticsearchStep> elasticsearchSteps,
         List<Problem> problems,
         boolean paused,
+        boolean takesOver,
         boolean mayAct,
         boolean nothingLeftBehind,
         Optional<Boolean> readsShutdowns,
@@ -72,6 +74,7 @@ public record Plan(
     /** Whether every node is as required and no change is in progress. */
     public boolean isSettled() {
         return bootstrap.isOver()
+                && !takesOver
                 && actions.isEmpty()
                 && elasticsearchSteps.isEmpty()
                 && nodes.stream()

@@ -66,6 +66,10 @@ final class PlanContext {
         return cluster;
     }
 
+    boolean takesOver() {
+        return cluster.getSpec().takesOver();
+    }
+
     Observation seen() {
         return seen;
     }

@@ -53,7 +53,9 @@ public final class Planner {
 
         List<NodeView> inventory = NodeInventory.of(cluster, seen, revisions, now);
         PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, now);
-        List<VolumeReplacement> replacements = mayAct
+        // During a takeover, each node must be able to go back as it came, and the cluster settings belong to others.
+        boolean mayChange = mayAct && !s.takesOver();
+        List<VolumeReplacement> replacements = mayChange
                 ? Stream.concat(LostVolumeRule.decide(s).stream(), RequestedVolumeRule.decide(s).stream())
                         .toList()
                 : List.of();
@@ -63,17 +65,20 @@ public final class Planner {
         VotePlanner votes = new VotePlanner(s, nodes);
         List<KubernetesAction> actions = new ArrayList<>();
         if (!paused) {
-            actions.addAll(new ClaimPlanner(s).actions(mayAct ? votes.wantedMarks() : Map.of(), mayGrow));
+            actions.addAll(
+                    new ClaimPlanner(s).actions(mayChange ? votes.wantedMarks() : Map.of(), mayGrow && !s.takesOver()));
         }
         List<ElasticsearchStep> steps = new ArrayList<>();
         if (mayAct) {
             actions.addAll(KubernetesActionPlanner.plan(s, nodes, replacements));
             actions.addAll(MetadataPlanner.plan(s, actions));
+        }
+        if (mayChange) {
             steps.addAll(DrainPlanner.steps(s, nodes, replacements));
             steps.addAll(votes.steps());
             steps.addAll(ShutdownPlanner.additions(nodes));
         }
-        if (!paused) {
+        if (!paused && !s.takesOver()) {
             steps.addAll(MoveRegistration.additions(s));
         }
         steps.addAll(ShutdownPlanner.removals(s, nodes));
@@ -85,6 +90,7 @@ public final class Planner {
                 List.copyOf(steps),
                 List.copyOf(problems),
                 paused,
+                s.takesOver(),
                 mayAct,
                 nothingLeftBehind(s),
                 ShutdownPlanner.mustBeRead(s, nodes),

@@ -48,7 +48,7 @@ public final class PoolSizes {
         for (NodePool pool : cluster.getSpec().nodePools()) {
             Optional<Integer> existing = existing(pool.name(), cluster, s.seen());
             boolean first = s.seen().statefulSets().isEmpty() || mayElect(pool, s);
-            int more = Math.max(0, pool.replicas() - existing.orElse(0));
+            int more = Math.max(0, TakeoverRules.startable(pool, s) - existing.orElse(0));
             int allowed = first ? more : Math.clamp(room, 0, more);
             boolean held = isHeld(pool, s);
             if (held && s.seen().statefulSet(pool.name()).isEmpty()) {

@@ -96,13 +96,15 @@ public enum SpecRule {
     private static List<Problem> nodePoolsIncomplete(ElasticCluster cluster, Observation seen) {
         ElasticClusterSpec spec = cluster.getSpec();
         List<Problem> problems = new ArrayList<>();
-        if (spec.nodePools().stream()
-                .noneMatch(p -> p.isMasterEligible() && !p.roles().contains(NodeRole.VOTING_ONLY))) {
-            problems.add(invalid("spec.nodePools: at least one pool needs the role master (without voting_only)"));
+        if (withNodes(spec).noneMatch(p -> p.isMasterEligible() && !p.roles().contains(NodeRole.VOTING_ONLY))) {
+            problems.add(
+                    invalid(
+                            "spec.nodePools: at least one pool needs the role master (without voting_only) and replicas above 0"));
         }
-        if (spec.nodePools().stream()
+        if (withNodes(spec)
                 .noneMatch(p -> p.roles().contains(NodeRole.DATA) || p.roles().contains(NodeRole.DATA_CONTENT))) {
-            problems.add(invalid("spec.nodePools: at least one pool needs the role data (or data_content)"));
+            problems.add(invalid(
+                    "spec.nodePools: at least one pool needs the role data (or data_content) and replicas above 0"));
         }
         Set<String> names = new HashSet<>();
         spec.nodePools().stream()
@@ -111,10 +113,14 @@ public enum SpecRule {
         return problems;
     }
 
+    /** During a takeover, the nodes of a pool may still be with the old owner. */
+    private static Stream<NodePool> withNodes(ElasticClusterSpec spec) {
+        return spec.nodePools().stream().filter(p -> p.replicas() > 0 || p.scalesItself() || spec.takesOver());
+    }
+
     private static List<Problem> hotTierMissing(ElasticCluster cluster, Observation seen) {
-        List<NodeRole> roles = cluster.getSpec().nodePools().stream()
-                .flatMap(p -> p.roles().stream())
-                .toList();
+        List<NodeRole> roles =
+                withNodes(cluster.getSpec()).flatMap(p -> p.roles().stream()).toList();
         boolean contentOnly = roles.contains(NodeRole.DATA_CONTENT)
                 && !roles.contains(NodeRole.DATA_HOT)
                 && !roles.contains(NodeRole.DATA);
@@ -128,6 +134,7 @@ public enum SpecRule {
     /** A resource that comes back from a backup or from Git has no status, but its volumes are there. */
     private static boolean isNew(ElasticCluster cluster, Observation seen) {
         return !hasFormed(cluster)
+                && !cluster.getSpec().takesOver()
                 && seen.statefulSets().isEmpty()
                 && seen.pods().isEmpty()
                 && seen.claims().isEmpty();

@@ -52,6 +52,18 @@ public final class ConfigMaps {
                 .build();
     }
 
+    /** The addresses of the old owner's master nodes, in the file that Elasticsearch reads. */
+    public static ConfigMap seedHosts(ElasticCluster cluster) {
+        return new ConfigMapBuilder()
+                .withMetadata(Ownership.metadata(
+                                cluster, Names.seedHosts(cluster.getMetadata().getName()))
+                        .build())
+                .addToData(
+                        "unicast_hosts.txt",
+                        String.join("\n", cluster.getSpec().takeover().seedHosts()))
+                .build();
+    }
+
     /** The zone of each Kubernetes node, for pods that read their zone. */
     public static ConfigMap zones(ElasticCluster cluster, Map<String, String> zoneOfKubernetesNode) {
         return new ConfigMapBuilder()

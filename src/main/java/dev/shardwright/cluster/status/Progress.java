@@ -3,6 +3,7 @@ package dev.shardwright.cluster.status;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.NodePlan;
@@ -29,7 +30,12 @@ final class Progress {
 
     /** Whether the cluster has not reached its spec, or does not work, and the operator may do something about it. */
     static boolean isAwaited(ReconcileResult report) {
+        // Between two nodes, the command takeover waits for recoveries and reports that itself.
+        boolean turnOfCommand = report.plan().takesOver()
+                && report.plan().nodes().stream()
+                        .allMatch(n -> n.state() == State.Member && n.intent() != Intent.Remove);
         return !report.plan().paused()
+                && !turnOfCommand
                 && (StatusReport.reconciling(report).getStatus().equals("True")
                         || (!report.hibernates()
                                 && !ReadyCondition.of(report).getStatus().equals("True")));

@@ -32,6 +32,9 @@ final class ReadyCondition {
                     "spec.hibernate is true: the nodes " + (report.isHibernated() ? "are" : "are being")
                             + " stopped, and their volumes are kept");
         }
+        if (report.plan().takesOver()) {
+            return condition(report, ConditionReason.TakingOver, TakeoverProgress.of(report));
+        }
         if (facts.isEmpty()) {
             Optional<PollFailure> pollFailure = report.seen().elasticsearch().pollFailure();
             return condition(

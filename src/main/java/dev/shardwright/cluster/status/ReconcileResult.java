@@ -139,7 +139,7 @@ public record ReconcileResult(
 
     /** The volumes that are smaller than the spec requires. */
     List<VolumeSizes.Growth> growing() {
-        return VolumeSizes.growing(cluster, seen, plan.nodes());
+        return plan.takesOver() ? List.of() : VolumeSizes.growing(cluster, seen, plan.nodes());
     }
 
     /** Why the master nodes may be unable to elect a master. */

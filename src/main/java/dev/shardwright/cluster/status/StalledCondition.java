@@ -199,6 +199,7 @@ final class StalledCondition {
 
     private static boolean isRedWithoutHotTier(ReconcileResult report) {
         boolean hasHotTier = report.cluster().getSpec().nodePools().stream()
+                .filter(pool -> pool.replicas() > 0 || report.plan().takesOver())
                 .flatMap(pool -> pool.roles().stream())
                 .anyMatch(role -> role == NodeRole.DATA || role == NodeRole.DATA_HOT);
         return !hasHotTier

@@ -178,6 +178,9 @@ public final class StatusReport {
             return reconciling(
                     report, ConditionReason.Hibernated, "spec.hibernate is true: no node runs until it is false");
         }
+        if (report.plan().takesOver() && report.failures().isEmpty()) {
+            return reconciling(report, ConditionReason.ChangesPending, TakeoverProgress.of(report));
+        }
         List<NodePlan> changing =
                 report.plan().nodes().stream().filter(n -> !n.isDone()).toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
@@ -235,6 +238,9 @@ public final class StatusReport {
         }
         if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             return Optional.of(report.plan().bootstrap().message() + ConditionMessages.missing(report));
+        }
+        if (report.plan().takesOver()) {
+            return Optional.of(TakeoverProgress.of(report));
         }
         if (!report.missing().isEmpty()) {
             return Optional.of("nodes: " + ConditionMessages.of(report.missing()));

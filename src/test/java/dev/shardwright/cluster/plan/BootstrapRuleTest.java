@@ -430,6 +430,7 @@ class BootstrapRuleTest {
                 Fixtures.known(NOW, "es", randomUuid(random).orElse(null), random.nextBoolean(), NODES, Status.GREEN);
         return new BootstrapView(
                 UID,
+                Optional.empty(),
                 randomUuid(random),
                 random.nextInt(4) == 0 ? MASTERS : List.of(),
                 MASTERS.subList(0, 1 + random.nextInt(3)),
@@ -561,7 +562,17 @@ class BootstrapRuleTest {
 
         BootstrapView build() {
             return new BootstrapView(
-                    UID, recordedUuid, recordedNames, wanted, claims, terminating, offered, started, known, reports);
+                    UID,
+                    Optional.empty(),
+                    recordedUuid,
+                    recordedNames,
+                    wanted,
+                    claims,
+                    terminating,
+                    offered,
+                    started,
+                    known,
+                    reports);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Answer;
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import java.util.EnumMap;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every rule is needed: for each rule, there is a scene in which it blocks a node. */
 class EveryRuleHoldsTest {
     private static final String MASTERS = "master 3 master";
+    private static final String TAKEOVER = "takeover: {clusterUUID: " + Fixtures.UUID + "}";
 
     /** A scene, and the node that the rule blocks in it. */
     private record Case(Scene scene, String node) {}
@@ -26,6 +28,14 @@ class EveryRuleHoldsTest {
         cases.put(NodeRule.Paused, new Case(restart().wantsWith("paused: true"), "es-data-2"));
         cases.put(
                 NodeRule.Stalled, new Case(restart().wantsWith("auth: {roles: [{secretName: missing}]}"), "es-data-2"));
+        cases.put(
+                NodeRule.VolumeNotMoved,
+                new Case(
+                        Scene.running(MASTERS, "data 1 data")
+                                .wants(MASTERS, "data 2 data")
+                                .with(TAKEOVER),
+                        "es-data-1"));
+        cases.put(NodeRule.TakeoverInProgress, new Case(restart().with(TAKEOVER), "es-data-2"));
         cases.put(
                 NodeRule.MaxSurgeReached,
                 new Case(
@@ -232,6 +242,7 @@ class EveryRuleHoldsTest {
     /** For steps that follow each other: the rule that blocks the node when the given rule is disabled. */
     private static Optional<NodeRule> nextRule(NodeRule rule) {
         return switch (rule) {
+            case VolumeNotMoved -> Optional.of(NodeRule.MaxSurgeReached);
             case NoRoomForShards -> Optional.of(NodeRule.DrainInProgress);
             case HigherOrdinalNotDraining -> Optional.of(NodeRule.HigherOrdinalNotRemoved);
             default -> Optional.empty();

@@ -25,6 +25,7 @@ public final class Guarantees implements OperatorWrites {
         this.world = world;
         this.all = List.of(
                 new OneBootstrap(),
+                new TakeoverOnlyFollows(),
                 new QuorumKept(),
                 new ExcludedBeforeRemoval(),
                 new DrainedBeforeRemoval(),
@@ -129,6 +130,9 @@ public final class Guarantees implements OperatorWrites {
     }
 
     private TakeDown.Kind removal() {
+        if (world.resource().live().getSpec().takesOver()) {
+            return TakeDown.Kind.GO_BACK;
+        }
         return world.mayHibernate() ? TakeDown.Kind.HIBERNATE : TakeDown.Kind.REMOVE;
     }
 

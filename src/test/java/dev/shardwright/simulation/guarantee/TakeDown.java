@@ -12,7 +12,9 @@ record TakeDown(List<String> nodes, Kind kind) {
     enum Kind {
         RESTART,
         REMOVE,
-        HIBERNATE
+        HIBERNATE,
+        /** During a takeover: the node starts again under the old owner. */
+        GO_BACK
     }
 
     boolean is(Kind other) {

@@ -1,0 +1,69 @@
+package dev.shardwright.cluster.status;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.kubernetes.ShortList;
+import java.util.List;
+import java.util.Set;
+
+/** The message for the time of spec.takeover: how many nodes have moved, and what happens next. */
+final class TakeoverProgress {
+    private static final int MOST_NODES = 6;
+
+    private TakeoverProgress() {}
+
+    static String of(ReconcileResult report) {
+        return "taking over cluster " + report.cluster().getSpec().takeover().clusterUUID() + ": " + state(report)
+                + ". Next: " + next(report);
+    }
+
+    private static String state(ReconcileResult report) {
+        long members = report.members();
+        String moved = members == 1 ? "1 node has moved" : members + " nodes have moved";
+        if (report.seen().pods().isEmpty()) {
+            return moved;
+        }
+        return moved
+                + report.facts()
+                        .map(known -> oldNodes(report, known) + "; health " + ConditionMessages.of(known))
+                        .or(() -> report.seen()
+                                .elasticsearch()
+                                .pollFailure()
+                                .map(failure ->
+                                        "; " + ConditionMessages.of(failure).replaceAll("\\.$", "")))
+                        .orElse("; the operator has no answer from Elasticsearch yet");
+    }
+
+    private static String oldNodes(ReconcileResult report, Known known) {
+        Set<String> ours = report.plan().nodes().stream().map(NodePlan::node).collect(toSet());
+        List<String> names = known.nodes().stream()
+                .filter(node -> node.podUid().isEmpty())
+                .map(ElasticsearchFacts.Node::name)
+                .filter(name -> !ours.contains(name))
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? ", and the cluster has no node of the old owner"
+                : ", and the cluster has " + names.size() + " of the old owner (" + ShortList.of(names, MOST_NODES)
+                        + ")";
+    }
+
+    private static String next(ReconcileResult report) {
+        List<String> leaving = report.plan().nodes().stream()
+                .filter(node -> node.intent() == Intent.Remove)
+                .map(NodePlan::node)
+                .toList();
+        if (!leaving.isEmpty()) {
+            return "these nodes stop, and keep their volumes: " + ShortList.of(leaving, MOST_NODES);
+        }
+        if (!report.missing().isEmpty()) {
+            return "these nodes must join the cluster: " + ConditionMessages.of(report.missing());
+        }
+        return "the command takeover moves the next node, or removes spec.takeover after the last one. If it does not"
+                + " run, start it again";
+    }
+}
