@@ -196,6 +196,11 @@ public enum ConditionReason implements Reason {
             "all nodes are in the cluster, and its health is green or yellow",
             "if it is yellow, the message says how many replicas are missing"),
     NotFormed(Ready, "False", "the cluster has not formed yet", "see `Bootstrapped`"),
+    TakingOver(
+            Ready,
+            "False",
+            "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
+            "the message says how many have moved, and what happens next. See [takeover](bootstrap.md#takeover)"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     StateNotRecovered(
             Ready,

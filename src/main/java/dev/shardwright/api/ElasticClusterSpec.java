@@ -18,13 +18,15 @@ import java.util.stream.IntStream;
 /** The desired state. */
 @JsonClassDescription("The desired state of the cluster.")
 @ValidationRule(
-        value = "self.nodePools.exists(p, 'master' in p.roles && !('voting_only' in p.roles))",
-        message = "nodePools: at least one pool needs the role master (without voting_only): a cluster cannot work"
-                + " without a node that can be elected master",
+        value = "self.nodePools.exists(p, 'master' in p.roles && !('voting_only' in p.roles) && "
+                + ElasticClusterSpec.HAS_NODES + ")",
+        message = "nodePools: at least one pool needs the role master (without voting_only) and replicas above 0:"
+                + " a cluster cannot work without a node that can be elected master",
         fieldPath = ".nodePools")
 @ValidationRule(
-        value = "self.nodePools.exists(p, 'data' in p.roles || 'data_content' in p.roles)",
-        message = "nodePools: at least one pool needs the role data (or data_content)",
+        value = "self.nodePools.exists(p, ('data' in p.roles || 'data_content' in p.roles) && "
+                + ElasticClusterSpec.HAS_NODES + ")",
+        message = "nodePools: at least one pool needs the role data (or data_content) and replicas above 0",
         fieldPath = ".nodePools")
 @RecordBuilder
 public record ElasticClusterSpec(
@@ -131,6 +133,9 @@ public record ElasticClusterSpec(
         @JsonPropertyDescription("Set by the command takeover while the nodes of a running cluster move into this one.")
         Takeover takeover) {
 
+    /** CEL: whether the pool p has nodes, or gets them from the old owner. */
+    static final String HAS_NODES = "(p.replicas > 0 || has(p.autoscaling) || has(self.takeover))";
+
     /** The versions that the operator supports, as a regular expression for CEL. */
     public static final String SUPPORTED_VERSIONS = "^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$";
 
@@ -208,6 +213,11 @@ public record ElasticClusterSpec(
                 .networkPolicy(networkPolicy)
                 .metadata(metadata)
                 .build();
+    }
+
+    /** Whether nodes of another owner are moving into this cluster. */
+    public boolean takesOver() {
+        return takeover != null;
     }
 
     /** The number of nodes in the spec. */

@@ -56,6 +56,9 @@ final class DiskPollPolicy {
     }
 
     private Optional<Duration> interval(ReconcileResult report) {
+        if (report.plan().takesOver()) {
+            return Optional.empty();
+        }
         if (Autoscaler.needsReadings(report.cluster(), report.plan())) {
             return Optional.of(FOR_AUTOSCALING);
         }

@@ -12,6 +12,11 @@ final class PollPolicy {
 
     /** A cluster is polled less often when nothing must be changed or removed in it, or when only a user can continue. */
     PollMode of(Plan plan) {
+        // A master of the old owner lets the operator read only health and nodes, and no step needs more.
+        if (plan.takesOver()) {
+            clean = false;
+            return PollMode.ACTIVE;
+        }
         if (!plan.isSettled()) {
             clean = false;
         } else if (plan.nothingLeftBehind() || plan.isHibernated()) {

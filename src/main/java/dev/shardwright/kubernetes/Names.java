@@ -61,6 +61,11 @@ public final class Names {
         return cluster + "-bootstrap";
     }
 
+    /** The ConfigMap with the addresses of the old owner's master nodes. */
+    public static String seedHosts(String cluster) {
+        return cluster + "-seed-hosts";
+    }
+
     /** The ConfigMap with the zone of each Kubernetes node, for clusters with a zone key. */
     public static String zones(String cluster) {
         return cluster + "-zones";

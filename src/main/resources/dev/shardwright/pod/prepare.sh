@@ -9,6 +9,7 @@ data=$home/data
 config=/mnt/shardwright/config
 revision=/mnt/shardwright/revision
 bootstrap=/mnt/shardwright/bootstrap
+seed_hosts=/mnt/shardwright/seed-hosts
 marker=$data/.shardwright-bootstrap
 
 fail() {
@@ -21,6 +22,11 @@ fail() {
 found=("$data"/_state/* "$data"/nodes/*/_state/*)
 if [ ${#found[@]} -eq 0 ]; then state=empty; else state=present; fi
 [ -w "$data" ] || fail "the volume at $data is not writable for user $(id -u) (groups $(id -G)): check its fsGroup support"
+# A volume of another owner has the files of another user, and not all storage applies fsGroup to them.
+for path in "$data"/{node.lock,_state,indices} "$data"/nodes/*/{node.lock,_state,indices}; do
+  [ ! -e "$path" ] || [ -w "$path" ] || fail "$path belongs to user $(stat -c %u "$path") and is not writable for user $(id -u) (groups $(id -G)), because the storage does not apply fsGroup: set securityContext.runAsUser in the podTemplate to that user, or change the owner of the files"
+done
+[ -z "${NEEDS_NODE_STATE:-}" ] || [ "$state" = present ] || fail "the volume at $data has no node state, and during a takeover a node starts only on a volume of the old owner: bind the claim to that volume. Its root must be the data directory"
 
 # Settings in the environment win over elasticsearch.yml. The operator has checked those in the spec; those that the
 # Elasticsearch container gets by envFrom are known only here, where the same envFrom stands.
@@ -80,6 +86,11 @@ install -m 0640 "$revision"/elasticsearch.yml "$config"/elasticsearch.yml
 if [ -f "$revision"/native-realm.yml ] &&
   ! grep -qiE '^[^=]*xpack[._]security[._]authc[._]realms[._](native[._]|[^=]*default_+native)' <<<"$(env)"; then
   cat "$revision"/native-realm.yml >>"$config"/elasticsearch.yml
+fi
+# Elasticsearch reads the file again whenever it looks for a master. It is gone when the takeover has ended.
+if [ -d "$seed_hosts" ]; then
+  ln -sfn "$seed_hosts"/unicast_hosts.txt "$config"/unicast_hosts.txt
+  printf '\ndiscovery.seed_providers: file\n' >>"$config"/elasticsearch.yml
 fi
 mkdir -p "$config"/jvm.options.d
 install -m 0640 "$revision"/heap.options "$config"/jvm.options.d/heap.options

@@ -53,6 +53,16 @@ class CrdValidationTest {
         return Stream.of(
                 new Create("the smallest cluster", ""),
                 new Create("no storage class", pool("storage: {size: 1Gi, storageClassName: \"\"}")),
+                new Create("a pool without nodes", """
+                        nodePools:
+                        - {name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
+                        - {name: more, replicas: 0, roles: [data], storage: {size: 1Gi}}
+                        """),
+                new Create("a takeover without nodes", """
+                        takeover: {clusterUUID: -a_B, seedHosts: [old, "old.ns.svc:9301", "[fd00::1]:9300"]}
+                        nodePools:
+                        - {name: all, replicas: 0, roles: [master, data], storage: {size: 1Gi}}
+                        """),
                 new Create("version 7.17", "version: 7.17.29"),
                 new Create("version 9", "version: 9.2.0"),
                 new Create("voting_only beside master", """
@@ -214,13 +224,25 @@ class CrdValidationTest {
                                 + " most 52 characters"),
                 refusal("1st", "cluster name that begins with a digit", "", "metadata.name must begin with a letter"),
                 refusal("a.b", "cluster name with a dot", "", "metadata.name must begin with a letter"),
-                refusal(
-                        "no replicas",
-                        """
+                refusal("no replicas", """
                         nodePools:
                         - {name: all, replicas: 0, roles: [master, data], storage: {size: 1Gi}}
-                        """,
-                        "replicas must be at least 1: to remove a pool, remove its entry from nodePools"),
+                        """, "needs the role master (without voting_only) and replicas above 0"),
+                refusal("no data nodes", """
+                        nodePools:
+                        - {name: master, replicas: 1, roles: [master], storage: {size: 1Gi}}
+                        - {name: data, replicas: 0, roles: [data], storage: {size: 1Gi}}
+                        """, "needs the role data (or data_content) and replicas above 0"),
+                refusal("negative replicas", """
+                        nodePools:
+                        - {name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
+                        - {name: data, replicas: -1, roles: [data], storage: {size: 1Gi}}
+                        """, "replicas must not be negative"),
+                refusal("takeover of an unformed cluster", "takeover: {clusterUUID: _na_}", "must be the cluster_uuid"),
+                refusal(
+                        "a URL as seed host",
+                        "takeover: {clusterUUID: a, seedHosts: ['https://old:9300']}",
+                        "takeover.seedHosts: use host names"),
                 refusal(
                         "a role that Elasticsearch does not know",
                         """

@@ -32,7 +32,7 @@ record BadInput(String mistake, UnaryOperator<ClusterManifest> change, List<Stri
                         }),
                         "nodePools",
                         "role master"),
-                of("zero replicas", m -> m.putInPool(POOL, "replicas", "0"), "replicas", "at least 1"),
+                of("zero replicas", m -> m.putInPool(POOL, "replicas", "0"), "nodePools", "replicas above 0"),
                 of(
                         "two pools with the same name",
                         m -> m.with(c -> c.pools().add(c.pool(POOL).deepCopy())),

@@ -25,6 +25,9 @@ public final class AutoscaledSizes {
 
     /** The cluster with the sizes that its pools must have now; {@code asked} does not change. */
     public static ElasticCluster applyTo(ElasticCluster asked, Observation seen) {
+        if (asked.getSpec().takesOver()) {
+            return asked; // The command takeover sets replicas.
+        }
         return asked.withSpec(asked.getSpec().withPools(p -> p.scalesItself() ? sized(p, asked, seen) : p));
     }
 

@@ -33,6 +33,10 @@ public final class Autoscaler {
      * @param plan the plan for this cluster
      */
     public static List<AutoscalingStatus> decide(ElasticCluster cluster, Observation seen, Plan plan, Instant now) {
+        // A size that is recorded now would remove the nodes that move later.
+        if (plan.takesOver()) {
+            return List.of();
+        }
         List<AutoscalingStatus> entries = new ArrayList<>();
         boolean alone = true;
         for (NodePool pool : cluster.getSpec().nodePools()) {

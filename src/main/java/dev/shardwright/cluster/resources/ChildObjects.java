@@ -77,6 +77,13 @@ public final class ChildObjects {
                     ConfigMap.class,
                     Names.bootstrap(CLUSTER),
                     "The first master nodes. Exists only until the cluster has formed"),
+            spec(
+                    Writer.BeforePods,
+                    ConfigMap.class,
+                    Names.seedHosts(CLUSTER),
+                    "The master nodes of the old owner. Exists only while `takeover` is set",
+                    ElasticClusterSpec::takesOver,
+                    ConfigMaps::seedHosts),
             planned(
                     ConfigMap.class,
                     Names.zones(CLUSTER),

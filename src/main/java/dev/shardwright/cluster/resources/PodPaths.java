@@ -20,6 +20,7 @@ public final class PodPaths {
     static final String NEW_PLUGINS = MOUNT + "/plugins";
     static final String REVISION = MOUNT + "/revision";
     static final String BOOTSTRAP = MOUNT + "/bootstrap";
+    static final String SEED_HOSTS = MOUNT + "/seed-hosts";
     static final String ZONES = MOUNT + "/zones";
     static final String SECURE_SETTINGS = MOUNT + "/secure-settings";
     static final String PROBE_USER = MOUNT + "/probe-user";

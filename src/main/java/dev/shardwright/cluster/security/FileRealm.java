@@ -21,6 +21,12 @@ public record FileRealm(String users, String usersRoles, String roles) {
     /** The second role of that user, with repositories or IndexLifecycles: it may count documents, and restore and change indices. */
     public static final String SNAPSHOTS_ROLE = "shardwright_snapshots";
 
+    /**
+     * A further role of that user during a takeover. Each node looks up roles by itself, and the old owner's nodes have only
+     * the built-in ones. This is the smallest of them that may read the health and the nodes.
+     */
+    public static final String TAKEOVER_ROLE = "logstash_system";
+
     /** The role of the readiness probe: it may check whether the node answers. */
     public static final String PROBE_ROLE = "shardwright_probe";
 

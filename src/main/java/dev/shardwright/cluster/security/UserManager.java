@@ -24,10 +24,12 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -152,9 +154,12 @@ final class UserManager {
                 Names.operatorUser(name),
                 Credentials.OPERATOR_USER,
                 password(operator),
-                snapshots
-                        ? List.of(FileRealm.OPERATOR_ROLE, FileRealm.SNAPSHOTS_ROLE)
-                        : List.of(FileRealm.OPERATOR_ROLE)));
+                Stream.of(
+                                FileRealm.OPERATOR_ROLE,
+                                snapshots ? FileRealm.SNAPSHOTS_ROLE : null,
+                                cluster.getSpec().takesOver() ? FileRealm.TAKEOVER_ROLE : null)
+                        .filter(Objects::nonNull)
+                        .toList()));
         probe.ifPresent(p -> users.add(
                 new User(Names.probeUser(name), Credentials.PROBE_USER, password(p), List.of(FileRealm.PROBE_ROLE))));
         for (SecretRef ref : cluster.getSpec().auth().users()) {

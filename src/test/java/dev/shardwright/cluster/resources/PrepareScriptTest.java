@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,42 @@ class PrepareScriptTest {
                 .content()
                 .startsWith("status = error\n")
                 .containsOnlyOnce("appender.termination.fileName = ${sys:es.logs.base_path}/termination-log\n");
+    }
+
+    @Test
+    void takeoverRefusesAnEmptyVolume() throws Exception {
+        environment.put("NEEDS_NODE_STATE", "true");
+        assertThat(runFailing()).contains("has no node state");
+        assertThat(data).isEmptyDirectory();
+
+        state("_state/node-0.st");
+        assertThat(run()).isEqualTo("{\"data\":\"present\",\"offer\":\"none\"}");
+    }
+
+    @Test
+    void seedHostsOfATakeoverFollowTheirConfigMap() throws Exception {
+        run();
+        assertThat(yml()).doesNotContain("seed_providers");
+
+        Path hosts = Files.createDirectories(root.resolve("mnt/shardwright/seed-hosts"))
+                .resolve("unicast_hosts.txt");
+        run();
+        run();
+        Files.writeString(hosts, "old-masters");
+        assertThat(yml()).containsOnlyOnce("\ndiscovery.seed_providers: file\n");
+        assertThat(config.resolve("unicast_hosts.txt")).hasContent("old-masters");
+    }
+
+    @Test
+    void filesOfAnotherUserAreReported() throws Exception {
+        state("node.lock");
+        Files.setPosixFilePermissions(data.resolve("node.lock"), PosixFilePermissions.fromString("r--r--r--"));
+        // Root may write any file, unless it loses its capabilities.
+        if (Files.isWritable(data.resolve("node.lock"))) {
+            script = Files.writeString(
+                    root.resolve("unprivileged.sh"), "exec setpriv --bounding-set=-all --inh-caps=-all bash " + script);
+        }
+        assertThat(runFailing()).contains("node.lock belongs to user", "securityContext.runAsUser");
     }
 
     @Test
