@@ -172,11 +172,18 @@ spec:
                       type: string
                   type: object
                 clusterName:
-                  description: "The setting cluster.name. Default: the name of this\
-                    \ resource. It cannot change."
+                  description: "The setting cluster.name, which Elasticsearch shows\
+                    \ to clients and in logs. Default: the name of this resource.\
+                    \ It cannot be changed, added or removed later. The names of Kubernetes\
+                    \ objects do not depend on it."
                   maxLength: 253
                   minLength: 1
                   type: string
+                  x-kubernetes-validations:
+                    - message: "clusterName cannot contain a colon, ${ or control\
+                        \ characters, and cannot begin or end with a space"
+                      rule: "self.matches(r'^[^:\\pC\\pZ]+( +[^:\\pC\\pZ]+)*$') &&\
+                        \ !self.contains('${')"
                 config:
                   description: "Settings in elasticsearch.yml for all pools, flat\
                     \ or nested. Settings that the operator sets itself (cluster.name,\
@@ -1006,6 +1013,13 @@ spec:
                   message: "nodePools: at least one pool needs the role data (or data_content)"
                   rule: "self.nodePools.exists(p, 'data' in p.roles || 'data_content'\
                     \ in p.roles)"
+                - fieldPath: .clusterName
+                  message: "clusterName cannot be changed, added or removed: nodes\
+                    \ with different names do not join each other. To rename the cluster,\
+                    \ delete this resource with volumeRetention: Retain, and apply\
+                    \ it again with the new name"
+                  rule: has(self.clusterName) == has(oldSelf.clusterName) && (!has(self.clusterName)
+                    || self.clusterName == oldSelf.clusterName)
               description: The desired state of the cluster.
             status:
               properties:

@@ -74,6 +74,13 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "UUID", jsonPath = ".status.clusterUUID", priority = 1)
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class ElasticCluster extends CustomResource<ElasticClusterSpec, ElasticClusterStatus> implements Namespaced {
+    /** The setting cluster.name of the nodes. Kubernetes objects are named after the resource, and not after this. */
+    public String clusterName() {
+        return getSpec().clusterName() != null
+                ? getSpec().clusterName()
+                : getMetadata().getName();
+    }
+
     /** This cluster if it has this instance of the spec, otherwise a copy. */
     @SuppressWarnings("ReferenceEquality") // Equal specs can differ in the notation of quantities.
     public ElasticCluster withSpec(ElasticClusterSpec other) {

@@ -26,6 +26,13 @@ import java.util.stream.IntStream;
         value = "self.nodePools.exists(p, 'data' in p.roles || 'data_content' in p.roles)",
         message = "nodePools: at least one pool needs the role data (or data_content)",
         fieldPath = ".nodePools")
+@ValidationRule(
+        value = "has(self.clusterName) == has(oldSelf.clusterName)"
+                + " && (!has(self.clusterName) || self.clusterName == oldSelf.clusterName)",
+        message = "clusterName cannot be changed, added or removed: nodes with different names do not join each other."
+                + " To rename the cluster, delete this resource with volumeRetention: Retain, and apply it again with"
+                + " the new name",
+        fieldPath = ".clusterName")
 @RecordBuilder
 public record ElasticClusterSpec(
         @Required
@@ -122,7 +129,13 @@ public record ElasticClusterSpec(
         CommonMetadata metadata,
 
         @Size(min = 1, max = 253)
-        @JsonPropertyDescription("The setting cluster.name. Default: the name of this resource. It cannot change.")
+        @ValidationRule(
+                value = "self.matches(r'^[^:\\pC\\pZ]+( +[^:\\pC\\pZ]+)*$') && !self.contains('${')",
+                message = "clusterName cannot contain a colon, ${ or control characters, and cannot begin or end with"
+                        + " a space")
+        @JsonPropertyDescription("The setting cluster.name, which Elasticsearch shows to clients and in logs. Default:"
+                + " the name of this resource. It cannot be changed, added or removed later. The names of Kubernetes"
+                + " objects do not depend on it.")
         String clusterName,
 
         @JsonPropertyDescription("The port on which nodes talk to each other.")
