@@ -84,7 +84,7 @@ public record BootstrapView(
                         .filter(n -> !n.isEmpty()),
                 !seen.statefulSets().isEmpty() || !seen.pods().isEmpty(),
                 seen.elasticsearch().fresh(now, FRESH).filter(k -> k.clusterName()
-                        .equals(name)),
+                        .equals(cluster.clusterName())),
                 reports(seen));
     }
 

@@ -28,7 +28,7 @@ public final class OwnedSettings {
     private static final Pattern OTHER_FORMS = Pattern.compile("^force[.]|([.][0-9]+)+$");
 
     static {
-        KEYS.put("cluster.name", "it is metadata.name");
+        KEYS.put("cluster.name", "use clusterName; the default is metadata.name");
         KEYS.put("discovery.type", "not needed: the operator forms clusters of any size, also with one node");
         KEYS.put("cluster.initial_master_nodes", "the operator sets it, only while the cluster forms");
         KEYS.put("node.name", "it is the name of the pod");
@@ -108,7 +108,7 @@ public final class OwnedSettings {
         String name = cluster.getMetadata().getName();
         ElasticClusterSpec spec = cluster.getSpec();
         Map<String, Object> owned = new TreeMap<>();
-        owned.put("cluster.name", name);
+        owned.put("cluster.name", cluster.clusterName());
         owned.put("node.name", "${POD_NAME}");
         // The operator drains nodes by this attribute. Administrators use other attributes in their filters.
         owned.put("node.attr." + ClusterSettings.DRAIN_ATTRIBUTE, "${POD_NAME}");

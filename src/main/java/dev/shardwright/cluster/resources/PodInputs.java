@@ -25,6 +25,7 @@ import java.util.OptionalInt;
  */
 public record PodInputs(
         String version,
+        String clusterName,
         String image,
         String pool,
         List<NodeRole> roles,
@@ -51,6 +52,7 @@ public record PodInputs(
         ElasticClusterSpec spec = cluster.getSpec();
         return new PodInputs(
                 spec.version(),
+                cluster.getMetadata().getName().equals(spec.clusterName()) ? null : spec.clusterName(),
                 spec.image(),
                 pool.name(),
                 pool.roles(),

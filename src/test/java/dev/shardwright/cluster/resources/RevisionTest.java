@@ -145,6 +145,7 @@ class RevisionTest {
                 "http: {tls: {disabled: true}}",
                 "plugins: [analysis-icu]",
                 "podUser: Platform",
+                "clusterName: other",
             })
     void fieldsThatAffectPodsChangeTheRevision(String fields) {
         assertThat(hash("all", with(fields))).isNotEqualTo(hash("all", Fixtures.clusterOfPool("")));
