@@ -531,14 +531,14 @@ spec:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       replicas:
-                        description: "Number of nodes. With autoscaling: the initial\
-                          \ number; the current one is in status.autoscaling."
+                        description: "Number of nodes. With 0, the nodes are drained\
+                          \ and removed, and the pool stays. With autoscaling: the\
+                          \ initial number; the current one is in status.autoscaling."
                         maximum: 500
                         type: integer
                         x-kubernetes-validations:
-                          - message: "replicas must be at least 1: to remove a pool,\
-                              \ remove its entry from nodePools"
-                            rule: self >= 1
+                          - message: replicas must not be negative
+                            rule: self >= 0
                       resources:
                         description: "CPU and memory of the Elasticsearch container.\
                           \ Default: 2Gi of memory, requested and limited, and no\
@@ -574,10 +574,10 @@ spec:
                         type: object
                       roles:
                         description: "Roles of the nodes, as in node.roles. An empty\
-                          \ list means coordinating-only nodes. At least one pool\
-                          \ must have master, and at least one must have data or data_content.\
-                          \ Without data, a new cluster also needs data_hot: the condition\
-                          \ Stalled reports it."
+                          \ list means coordinating-only nodes. Of the pools with\
+                          \ nodes, at least one must have master, and one data or\
+                          \ data_content. Without data, a new cluster also needs data_hot:\
+                          \ the condition Stalled reports it."
                         items:
                           enum:
                             - data
@@ -854,25 +854,38 @@ spec:
                     cluster move into this one.
                   properties:
                     clusterUUID:
-                      description: The UUID of that cluster. No other cluster is formed
-                        or used.
+                      description: "The UUID of that cluster. No other cluster is\
+                        \ formed or used. While it is set, a node with a master or\
+                        \ data role starts only on an existing volume, lowering replicas\
+                        \ stops nodes without a drain, and no node is restarted or\
+                        \ evicted."
                       maxLength: 64
                       minLength: 1
                       type: string
+                      x-kubernetes-validations:
+                        - message: takeover.clusterUUID must be the cluster_uuid that
+                            GET / returns in the running cluster
+                          rule: "self.matches('^[A-Za-z0-9_-]+$') && self != '_na_'"
                     podLabels:
                       additionalProperties:
                         type: string
-                      description: Labels of its pods. The NetworkPolicy lets them
-                        connect to the transport port.
+                      description: "Labels of its pods in this namespace. The NetworkPolicy\
+                        \ lets pods with all of these labels connect to the transport\
+                        \ port. Default: no other pods."
                       type: object
                     seedHosts:
-                      description: Host names at which its master nodes are found.
-                        Empty after a full stop.
+                      description: "Host names at which its master nodes are found,\
+                        \ with a port if it is not 9300. Empty after a full stop.\
+                        \ A change restarts no node."
                       items:
                         type: string
                         maxLength: 253
                       maxItems: 20
                       type: array
+                      x-kubernetes-validations:
+                        - message: "takeover.seedHosts: use host names or IP addresses,\
+                            \ with a port if it is not 9300"
+                          rule: "self.all(h, h.matches('^([A-Za-z0-9][-A-Za-z0-9.]*|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$'))"
                   required:
                     - clusterUUID
                   type: object
@@ -1005,14 +1018,15 @@ spec:
               x-kubernetes-validations:
                 - fieldPath: .nodePools
                   message: "nodePools: at least one pool needs the role master (without\
-                    \ voting_only): a cluster cannot work without a node that can\
-                    \ be elected master"
+                    \ voting_only) and replicas above 0: a cluster cannot work without\
+                    \ a node that can be elected master"
                   rule: "self.nodePools.exists(p, 'master' in p.roles && !('voting_only'\
-                    \ in p.roles))"
+                    \ in p.roles) && (p.replicas > 0 || has(p.autoscaling) || has(self.takeover)))"
                 - fieldPath: .nodePools
-                  message: "nodePools: at least one pool needs the role data (or data_content)"
-                  rule: "self.nodePools.exists(p, 'data' in p.roles || 'data_content'\
-                    \ in p.roles)"
+                  message: "nodePools: at least one pool needs the role data (or data_content)\
+                    \ and replicas above 0"
+                  rule: "self.nodePools.exists(p, ('data' in p.roles || 'data_content'\
+                    \ in p.roles) && (p.replicas > 0 || has(p.autoscaling) || has(self.takeover)))"
                 - fieldPath: .clusterName
                   message: "clusterName cannot be changed, added or removed: nodes\
                     \ with different names do not join each other. To rename the cluster,\
