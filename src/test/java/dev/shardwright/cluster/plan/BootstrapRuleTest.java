@@ -62,6 +62,13 @@ class BootstrapRuleTest {
                         .waiting(),
                 new Case("no earlier objects: the masters get an offer", new View(), BootstrapRule.NothingFound)
                         .forming(),
+                new Case("a takeover without any volume", new View().takeover(UUID), BootstrapRule.TakenOver)
+                        .complete(ConditionReason.Adopted, List.of()),
+                new Case(
+                                "a takeover of another cluster than the recorded one",
+                                new View().takeover(OTHER_UUID).recorded(UUID),
+                                BootstrapRule.TakeoverOfAnotherCluster)
+                        .stopped(ConditionReason.ClusterIdentityChanged, State.Complete),
                 new Case("the offer exists", new View().offered(), BootstrapRule.OfferStands).forming(),
                 new Case(
                                 "the offer exists and the spec's masters changed: the offered names stay",
@@ -389,7 +396,8 @@ class BootstrapRuleTest {
             BootstrapView view = randomView(random);
             BootstrapDecision decision = BootstrapRule.decide(view);
             decided.merge(decision.rule(), 1, Integer::sum);
-            boolean identity = view.recordedUuid().isPresent()
+            boolean identity = view.takeoverUuid().isPresent()
+                    || view.recordedUuid().isPresent()
                     || !view.claimUuids().isEmpty()
                     || view.reportedUuid().isPresent();
             boolean offersAnew =
@@ -430,7 +438,7 @@ class BootstrapRuleTest {
                 Fixtures.known(NOW, "es", randomUuid(random).orElse(null), random.nextBoolean(), NODES, Status.GREEN);
         return new BootstrapView(
                 UID,
-                Optional.empty(),
+                randomUuid(random).filter(uuid -> random.nextBoolean()),
                 randomUuid(random),
                 random.nextInt(4) == 0 ? MASTERS : List.of(),
                 MASTERS.subList(0, 1 + random.nextInt(3)),
@@ -492,6 +500,7 @@ class BootstrapRuleTest {
 
     /** Builds a BootstrapView. It is empty at first. */
     static final class View {
+        private Optional<String> takeoverUuid = Optional.empty();
         private Optional<String> recordedUuid = Optional.empty();
         private List<String> recordedNames = List.of();
         private List<String> wanted = MASTERS;
@@ -501,6 +510,11 @@ class BootstrapRuleTest {
         private boolean started;
         private Optional<Known> known = Optional.empty();
         private final Map<String, PrepareReport> reports = new HashMap<>();
+
+        View takeover(String uuid) {
+            takeoverUuid = Optional.of(uuid);
+            return this;
+        }
 
         View recorded(String uuid) {
             recordedUuid = Optional.of(uuid);
@@ -563,7 +577,7 @@ class BootstrapRuleTest {
         BootstrapView build() {
             return new BootstrapView(
                     UID,
-                    Optional.empty(),
+                    takeoverUuid,
                     recordedUuid,
                     recordedNames,
                     wanted,

@@ -180,7 +180,7 @@ class DesiredObjectsTest {
     @Test
     @DisplayName("every object of a cluster has the labels and annotations of spec.metadata")
     void everyObjectHasTheLabelsOfTheSpec() {
-        ElasticCluster labelled = Fixtures.clusterWith(TEAM);
+        ElasticCluster labelled = Fixtures.clusterWith(TEAM + "\ntakeover: {clusterUUID: old}");
         StatefulSet set = statefulSet(labelled, "data", 2, Optional.empty());
         List<HasMetadata> all = new ArrayList<>(budgets(labelled, List.of(), true));
         ChildObjects.all().stream()

@@ -284,6 +284,7 @@ class RevisionTest {
                 "update",
                 "paused",
                 "hibernate",
+                "takeover",
                 "certificates",
                 "volumeRetention",
                 "networkPolicy",

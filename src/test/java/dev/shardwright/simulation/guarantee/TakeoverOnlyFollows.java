@@ -1,11 +1,14 @@
 package dev.shardwright.simulation.guarantee;
 
+import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Optional;
 
 /** During a takeover, the operator restarts no member, changes nothing in Elasticsearch, and causes no new volume. */
 final class TakeoverOnlyFollows implements Guarantee {
@@ -34,9 +37,16 @@ final class TakeoverOnlyFollows implements Guarantee {
 
     @Override
     public void after(World world, ReconcileResult result) {
-        if (result.cluster().getSpec().takesOver()
-                && !result.plan().elasticsearchSteps().isEmpty()) {
+        if (!result.cluster().getSpec().takesOver()) {
+            return;
+        }
+        if (!result.plan().elasticsearchSteps().isEmpty()) {
             throw broken(result.plan().elasticsearchSteps(), " are requested during a takeover");
+        }
+        for (NodePlan node : result.plan().nodes()) {
+            if (node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown))) {
+                throw broken(node.node(), " waits for facts that are not read during a takeover");
+            }
         }
     }
 
