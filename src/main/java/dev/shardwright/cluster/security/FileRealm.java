@@ -20,6 +20,12 @@ public record FileRealm(String users, String usersRoles, String roles) {
     /** The role of the operator's own user: it may monitor and configure the cluster, but cannot read documents. */
     public static final String OPERATOR_ROLE = "shardwright_operator";
 
+    /**
+     * A further role of that user during a takeover. Each node looks up roles by itself, and the old owner's nodes have only
+     * the built-in ones. This is the smallest of them that may read the health and the nodes.
+     */
+    public static final String TAKEOVER_ROLE = "logstash_system";
+
     /** The role of the readiness probe: it may check whether the node answers. */
     public static final String PROBE_ROLE = "shardwright_probe";
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Manages the users for one reconcile: the operator's own, those in the spec, and those of other resources. */
 final class UserManager {
@@ -132,9 +131,11 @@ final class UserManager {
     }
 
     private List<String> operatorRoles() {
-        return Stream.concat(
-                        Stream.of(FileRealm.OPERATOR_ROLE),
-                        additions.operatorRoles().stream().sorted().map(OperatorRole::roleName))
-                .toList();
+        List<String> roles = new ArrayList<>(List.of(FileRealm.OPERATOR_ROLE));
+        additions.operatorRoles().stream().sorted().map(OperatorRole::roleName).forEach(roles::add);
+        if (cluster.getSpec().takesOver()) {
+            roles.add(FileRealm.TAKEOVER_ROLE);
+        }
+        return roles;
     }
 }
