@@ -27,6 +27,11 @@ import java.util.stream.IntStream;
         message = "nodePools: at least one pool needs the role data (or data_content)",
         fieldPath = ".nodePools")
 @ValidationRule(
+        value = "!has(self.http) || !has(self.http.service) || !has(self.http.service.pools)"
+                + " || self.http.service.pools.all(n, self.nodePools.exists(p, p.name == n))",
+        message = "http.service.pools has a name that is not in nodePools: correct or remove it",
+        fieldPath = ".http.service.pools")
+@ValidationRule(
         value = "has(self.clusterName) == has(oldSelf.clusterName)"
                 + " && (!has(self.clusterName) || self.clusterName == oldSelf.clusterName)",
         message = "clusterName cannot be changed, added or removed: nodes with different names do not join each other."
@@ -97,7 +102,7 @@ public record ElasticClusterSpec(
 
         @Size(max = 100)
         @JsonPropertyDescription("Secrets whose keys become entries of the Elasticsearch keystore, for example"
-                + " s3.client.default.access_key.")
+                + " s3.client.default.access_key. With entries, you select keys and rename them.")
         List<SecureSettingsRef> secureSettings,
 
         @JsonPropertyDescription("How nodes are restarted and replaced.")

@@ -3,10 +3,28 @@ package dev.shardwright.api;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import java.util.Map;
 
-/** The Service for the HTTP port. */
+/** A Service for the HTTP port: of a cluster, of one pool, or of a Kibana. Only that of a cluster has {@code pools}. */
+@ValidationRule(
+        value = HttpService.IS_BALANCER + " || !has(self.loadBalancerSourceRanges)"
+                + " || size(self.loadBalancerSourceRanges) == 0",
+        message = "loadBalancerSourceRanges needs type: LoadBalancer. Other types do not restrict who may connect",
+        fieldPath = ".loadBalancerSourceRanges")
+@ValidationRule(
+        value = HttpService.IS_BALANCER + " || !has(self.loadBalancerClass)",
+        message = "loadBalancerClass needs type: LoadBalancer",
+        fieldPath = ".loadBalancerClass")
+@ValidationRule(
+        value = "!" + HttpService.IS_BALANCER + " || !has(oldSelf.type) || oldSelf.type != 'LoadBalancer'"
+                + " || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)"
+                + " && (!has(self.loadBalancerClass) || self.loadBalancerClass == oldSelf.loadBalancerClass))",
+        message = "Kubernetes cannot change, add or remove the loadBalancerClass of a load balancer. First set type:"
+                + " ClusterIP without the other loadBalancer fields, which deletes the load balancer and its address."
+                + " Then set type: LoadBalancer with the new class",
+        fieldPath = ".loadBalancerClass")
 public record HttpService(
         @Default("ClusterIP") @JsonPropertyDescription("ClusterIP (default), NodePort or LoadBalancer.")
         Type type,
@@ -15,15 +33,25 @@ public record HttpService(
         Map<String, String> annotations,
 
         @Size(max = 100)
-        @JsonPropertyDescription(
-                "For the type LoadBalancer: the addresses that may connect, for example 10.0.0.0/8. Default: all.")
+        @JsonPropertyDescription("Only for the type LoadBalancer: the addresses that may connect, in CIDR notation,"
+                + " for example 10.0.0.0/8 or 203.0.113.7/32. Default: all.")
         List<String> loadBalancerSourceRanges,
 
-        @Size(min = 1, max = 317) @JsonPropertyDescription("For the type LoadBalancer: the class of the load balancer.")
+        @Size(min = 1, max = 317)
+        @ValidationRule(
+                value = "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?[A-Za-z0-9]([-_.A-Za-z0-9]*[A-Za-z0-9])?$')",
+                message = "loadBalancerClass must be a name such as internal or example.com/internal")
+        @JsonPropertyDescription("Only for the type LoadBalancer: the controller that creates the load balancer, for"
+                + " example service.k8s.aws/nlb. Default: that of the Kubernetes cluster. It cannot change while the"
+                + " type is LoadBalancer.")
         String loadBalancerClass,
 
-        @Size(max = 30) @JsonPropertyDescription("The pools whose nodes get requests. Default: all.")
+        @Size(max = 30)
+        @JsonPropertyDescription("The names of the pools whose nodes get requests, for example all without the role"
+                + " master. Default: all pools. A change restarts no node.")
         List<String> pools) {
+
+    static final String IS_BALANCER = "(has(self.type) && self.type == 'LoadBalancer')";
 
     public enum Type {
         ClusterIP,

@@ -38,5 +38,12 @@ public record Storage(
                         + " a new volume. Default: never. The operator needs an additional permission: deploy/lost-volumes.")
         String replaceLostVolumeAfter,
 
-        @Size(min = 1, max = 253) @JsonPropertyDescription("VolumeAttributesClass of the volumes. It can change.")
+        @Size(min = 1, max = 253)
+        @ValidationRule(
+                value = "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
+                message = "storage.volumeAttributesClassName must be the name of a VolumeAttributesClass: lower-case"
+                        + " letters, digits, - and .")
+        @JsonPropertyDescription("VolumeAttributesClass of the volumes, which sets for example IOPS and throughput."
+                + " Default: none. A change modifies the existing volumes without a restart. If you remove the field,"
+                + " they keep their class. It needs Kubernetes 1.34, or the feature gate VolumeAttributesClass.")
         String volumeAttributesClassName) {}

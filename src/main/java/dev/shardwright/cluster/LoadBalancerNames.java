@@ -5,25 +5,34 @@ import dev.shardwright.api.Http;
 import dev.shardwright.api.HttpService;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.cluster.resources.Services;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The addresses that a load balancer gave to the HTTP Service, as further names for the HTTP certificate. Only
+ * The addresses that load balancers gave to the Services, as further names for the HTTP certificate. Only
  * controllers of the Kubernetes cluster write them.
  */
 final class LoadBalancerNames {
     private LoadBalancerNames() {}
 
-    /** The cluster with these addresses in http.tls.subjectAltNames. */
-    static ElasticCluster addTo(ElasticCluster cluster, Optional<Service> service) {
+    /**
+     * The cluster with these addresses in http.tls.subjectAltNames.
+     *
+     * @param services finds a Service of the cluster by its name
+     */
+    static ElasticCluster addTo(ElasticCluster cluster, Function<String, Optional<Service>> services) {
         Http http = cluster.getSpec().http();
-        List<String> names = http.service().type() == HttpService.Type.LoadBalancer
-                ? service.stream().flatMap(LoadBalancerNames::of).toList()
-                : List.of();
+        List<String> names = Services.forClients(cluster).entrySet().stream()
+                .filter(wanted -> wanted.getValue().type() == HttpService.Type.LoadBalancer)
+                .flatMap(wanted -> services.apply(wanted.getKey()).stream())
+                .flatMap(LoadBalancerNames::of)
+                .distinct()
+                .toList();
         if (names.isEmpty()) {
             return cluster;
         }

@@ -34,7 +34,7 @@ class LoadBalancerNamesTest {
     void addressesAreAddedToThoseOfTheSpec() {
         ElasticCluster cluster = Fixtures.clusterWith(
                 "http: {service: {type: LoadBalancer}, tls: {subjectAltNames: [search.example.org]}}");
-        ElasticCluster more = LoadBalancerNames.addTo(cluster, Optional.of(SERVICE));
+        ElasticCluster more = LoadBalancerNames.addTo(cluster, name -> Optional.of(SERVICE));
         assertThat(more.getSpec().http().tls().subjectAltNames())
                 .containsExactly("search.example.org", "a1.elb.example.com", "203.0.113.9");
         assertThat(PodInputs.of(more, more.getSpec().nodePools().getFirst(), OptionalInt.empty())
@@ -44,12 +44,20 @@ class LoadBalancerNamesTest {
     }
 
     @Test
+    void addressOfTheLoadBalancerOfAPoolIsAdded() {
+        ElasticCluster cluster = Fixtures.clusterOfPool("service: {type: LoadBalancer}");
+        ElasticCluster more = LoadBalancerNames.addTo(
+                cluster, name -> Optional.of(SERVICE).filter(any -> name.equals("es-all-pool")));
+        assertThat(more.getSpec().http().tls().subjectAltNames()).containsExactly("a1.elb.example.com", "203.0.113.9");
+    }
+
+    @Test
     void clusterWithoutALoadBalancerAddressIsUnchanged() {
         ElasticCluster balanced = Fixtures.clusterWith("http: {service: {type: LoadBalancer}}");
-        assertThat(LoadBalancerNames.addTo(balanced, Optional.empty())).isSameAs(balanced);
-        assertThat(LoadBalancerNames.addTo(balanced, Optional.of(new ServiceBuilder().build())))
+        assertThat(LoadBalancerNames.addTo(balanced, name -> Optional.empty())).isSameAs(balanced);
+        assertThat(LoadBalancerNames.addTo(balanced, name -> Optional.of(new ServiceBuilder().build())))
                 .isSameAs(balanced);
         ElasticCluster plain = Fixtures.cluster();
-        assertThat(LoadBalancerNames.addTo(plain, Optional.of(SERVICE))).isSameAs(plain);
+        assertThat(LoadBalancerNames.addTo(plain, name -> Optional.of(SERVICE))).isSameAs(plain);
     }
 }

@@ -59,13 +59,11 @@ public final class ChildObjects {
                     "Headless Service by which the nodes find each other",
                     spec -> true,
                     Services::nodes),
-            spec(
-                    Writer.AfterPods,
+            planned(Service.class, Names.httpService(CLUSTER), "The Service that clients use"),
+            planned(
                     Service.class,
-                    Names.httpService(CLUSTER),
-                    "The Service that clients use",
-                    spec -> true,
-                    Services::http),
+                    Names.poolService(CLUSTER, POOL),
+                    "The Service for clients of one pool, if the pool has the field `service`"),
             spec(
                     Writer.AfterPods,
                     NetworkPolicy.class,

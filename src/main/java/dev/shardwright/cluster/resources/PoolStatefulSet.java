@@ -171,14 +171,18 @@ public final class PoolStatefulSet {
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(name, pool))
                 .endSelector()
-                .withTemplate(labelled(cluster, template))
+                .withTemplate(labelled(cluster, pool, template))
                 .withVolumeClaimTemplates(claim)
                 .endSpec()
                 .build();
     }
 
-    private static PodTemplateSpec labelled(ElasticCluster cluster, PodTemplateSpec template) {
-        ObjectMeta metadata = SpecMetadata.applyTo(cluster, template.getMetadata());
+    /** These labels are not part of the revision: running pods get them by a patch. */
+    private static PodTemplateSpec labelled(ElasticCluster cluster, String pool, PodTemplateSpec template) {
+        ObjectMetaBuilder builder = new ObjectMetaBuilder(SpecMetadata.applyTo(cluster, template.getMetadata()));
+        ObjectMeta metadata = cluster.getSpec().http().service().pools().contains(pool)
+                ? builder.addToLabels(Labels.SERVES_HTTP, "true").build()
+                : builder.removeFromLabels(Labels.SERVES_HTTP).build();
         return metadata.equals(template.getMetadata())
                 ? template
                 : new PodTemplateSpecBuilder(template).withMetadata(metadata).build();
@@ -190,7 +194,11 @@ public final class PoolStatefulSet {
         labels.put(Labels.RESOURCE_UID, cluster.getMetadata().getUid());
         Storage storage = pool.storage();
         ObjectMeta metadata = new ObjectMetaBuilder().withLabels(labels).build();
-        return claim(SpecMetadata.applyTo(cluster, metadata), new Quantity(storage.size()), storage.storageClassName());
+        return claim(
+                SpecMetadata.applyTo(cluster, metadata),
+                new Quantity(storage.size()),
+                storage.storageClassName(),
+                storage.volumeAttributesClassName());
     }
 
     private static PersistentVolumeClaim sameClaim(StatefulSet existing) {
@@ -199,10 +207,12 @@ public final class PoolStatefulSet {
         return claim(
                 template.getMetadata(),
                 template.getSpec().getResources().getRequests().get("storage"),
-                template.getSpec().getStorageClassName());
+                template.getSpec().getStorageClassName(),
+                template.getSpec().getVolumeAttributesClassName());
     }
 
-    private static PersistentVolumeClaim claim(ObjectMeta metadata, Quantity size, String storageClass) {
+    private static PersistentVolumeClaim claim(
+            ObjectMeta metadata, Quantity size, String storageClass, String attributesClass) {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(Names.DATA_VOLUME)
@@ -213,6 +223,7 @@ public final class PoolStatefulSet {
                 .withAccessModes("ReadWriteOnce")
                 .withVolumeMode("Filesystem")
                 .withStorageClassName(storageClass)
+                .withVolumeAttributesClassName(attributesClass)
                 .withNewResources()
                 .addToRequests("storage", size)
                 .endResources()

@@ -2,6 +2,8 @@ package dev.shardwright.cluster.resources;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HttpService;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.kubernetes.HttpServices;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -9,9 +11,11 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/** The two Services of a cluster. */
+/** The Services of a cluster. */
 public final class Services {
     private Services() {}
 
@@ -37,28 +41,53 @@ public final class Services {
                 .build();
     }
 
-    /** The Service for clients, with ready nodes only. Load balancer controllers set the other fields. */
+    /** The Service for clients. It selects the nodes of http.service.pools by their label. */
     public static Service http(ElasticCluster cluster) {
+        Map<String, String> selector =
+                new HashMap<>(Labels.selector(cluster.getMetadata().getName()));
+        if (!cluster.getSpec().http().service().pools().isEmpty()) {
+            selector.put(Labels.SERVES_HTTP, "true");
+        }
+        return http(cluster, selector);
+    }
+
+    /** The same with all nodes, for the time until those of http.service.pools can take the requests. */
+    public static Service httpOfAllNodes(ElasticCluster cluster) {
+        return http(cluster, Labels.selector(cluster.getMetadata().getName()));
+    }
+
+    /** The Service of a pool that has one in the spec. */
+    public static Service pool(ElasticCluster cluster, NodePool pool) {
         String name = cluster.getMetadata().getName();
-        HttpService wanted = cluster.getSpec().http().service();
-        return new ServiceBuilder()
-                .withMetadata(Ownership.metadata(cluster, Names.httpService(name))
-                        .addToAnnotations(wanted.annotations())
-                        .build())
-                .withNewSpec()
-                .withType(wanted.type().name())
-                .withSelector(Labels.selector(name))
-                .withPorts(httpPort(cluster))
-                .endSpec()
-                .build();
+        return HttpServices.of(
+                Ownership.metadata(cluster, Names.poolService(name, pool.name()))
+                        .addToLabels(Labels.POOL, pool.name()),
+                pool.service(),
+                Labels.selector(name, pool.name()),
+                httpPort(cluster));
+    }
+
+    /** What the spec says about each Service for clients, by its name. That of the cluster is the first. */
+    public static Map<String, HttpService> forClients(ElasticCluster cluster) {
+        String name = cluster.getMetadata().getName();
+        Map<String, HttpService> services = new LinkedHashMap<>();
+        services.put(Names.httpService(name), cluster.getSpec().http().service());
+        cluster.getSpec().nodePools().stream()
+                .filter(pool -> pool.service() != null)
+                .forEach(pool -> services.put(Names.poolService(name, pool.name()), pool.service()));
+        return services;
+    }
+
+    private static Service http(ElasticCluster cluster, Map<String, String> selector) {
+        return HttpServices.of(
+                Ownership.metadata(
+                        cluster, Names.httpService(cluster.getMetadata().getName())),
+                cluster.getSpec().http().service(),
+                selector,
+                httpPort(cluster));
     }
 
     private static ServicePort httpPort(ElasticCluster cluster) {
-        return new ServicePortBuilder()
-                .withName(cluster.getSpec().http().tls().enabled() ? "https" : "http")
-                .withProtocol("TCP")
-                .withPort(Names.HTTP_PORT)
-                .withTargetPort(new IntOrString(Names.HTTP_PORT))
-                .build();
+        return HttpServices.port(Names.HTTP_PORT, cluster.getSpec().http().tls().enabled());
     }
 }

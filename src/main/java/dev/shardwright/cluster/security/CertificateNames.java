@@ -28,6 +28,14 @@ record CertificateNames(ElasticCluster cluster, ClusterDomain domain) {
                 "localhost",
                 "127.0.0.1"));
         names.addAll(domain.certificateNames(service(http)));
+        cluster.getSpec().nodePools().stream()
+                .filter(pool -> pool.service() != null)
+                .map(pool -> Names.poolService(name, pool.name()))
+                .forEach(pool -> {
+                    names.addAll(
+                            List.of(pool, pool + "." + cluster.getMetadata().getNamespace(), service(pool)));
+                    names.addAll(domain.certificateNames(service(pool)));
+                });
         additional().filter(LeafRequest::isName).forEach(names::add);
         return LeafRequest.of(http, names);
     }

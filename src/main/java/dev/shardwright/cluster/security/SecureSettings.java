@@ -65,7 +65,7 @@ record SecureSettings(
             Instant now) {
         Optional<Map<String, String>> before = stored.map(SecureSettings::data);
         Map<String, String> merged = new TreeMap<>();
-        Map<String, String> sources = new TreeMap<>();
+        Map<String, Source> sources = new TreeMap<>();
         List<String> missing = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         for (SecureSettingsRef ref : cluster.getSpec().secureSettings()) {
@@ -73,27 +73,33 @@ record SecureSettings(
                     userSecrets.apply(ref.secretName()).map(Secret::getData).orElse(Map.of());
             if (data.isEmpty()) {
                 boolean gone = userSecrets.apply(ref.secretName()).isEmpty();
-                missing.add(
-                        gone
+                missing.add(FIELD
+                        + (gone
                                 ? "there is no Secret " + ref.secretName() + " in this namespace: create it"
-                                : "Secret " + ref.secretName() + " is empty: add entries to it");
+                                : "Secret " + ref.secretName() + " is empty: add entries to it"));
+                continue;
             }
-            new TreeMap<>(data).forEach((key, value) -> {
-                boolean accepted =
-                        before.filter(entries -> entries.containsKey(key)).isPresent();
-                problem(key, ref.secretName(), sources.put(key, ref.secretName()), accepted)
-                        .map(message -> new Problem(ConditionReason.InvalidSpec, FIELD + message))
+            for (SecureSettingsRef.Entry entry : ref.entriesOf(data.keySet())) {
+                Source source = new Source(ref, entry);
+                String name = entry.setting();
+                Optional<String> earlier = before.map(entries -> entries.get(name));
+                problem(source, sources.put(name, source), earlier.isPresent())
+                        .map(message -> new Problem(ConditionReason.InvalidSpec, source.field() + message))
                         .ifPresent(problems::add);
-                Optional<String> earlier = before.map(entries -> entries.get(key));
-                String corrected = corrected(value, earlier);
+                if (!data.containsKey(entry.key())) {
+                    missing.add(
+                            source.field() + "Secret " + ref.secretName() + " has no key " + entry.key() + ": add it");
+                    continue;
+                }
+                String corrected = corrected(data.get(entry.key()), earlier);
                 if (!earlier.equals(Optional.of(corrected)) && isEncodedTwice(corrected)) {
                     problems.add(new Problem(
                             ConditionReason.InvalidSpec,
-                            FIELD + "the value of " + key + " in Secret " + ref.secretName()
+                            source.field() + "the value of " + entry.key() + " in Secret " + ref.secretName()
                                     + " is encoded in base64 twice: encode it once"));
                 }
-                merged.put(key, corrected);
-            });
+                merged.put(name, corrected);
+            }
         }
         RepositoryPlugins plugins = new RepositoryPlugins(
                 cluster.getSpec(), running, before.map(Map::keySet).orElse(Set.of()));
@@ -111,9 +117,9 @@ record SecureSettings(
             if (stored.isPresent()) {
                 warnings.add(new Problem(
                         ConditionReason.SecureSettingsMissing,
-                        FIELD + message + " or remove the entry; until then nodes keep the entries that they have"));
+                        message + " or remove the entry; until then nodes keep the entries that they have"));
             } else {
-                problems.add(new Problem(ConditionReason.SecretMissing, FIELD + message + " or remove the entry"));
+                problems.add(new Problem(ConditionReason.SecretMissing, message + " or remove the entry"));
             }
         }
         boolean none = stored.isEmpty() && merged.isEmpty();
@@ -188,29 +194,44 @@ record SecureSettings(
         }
     }
 
+    /** Where a keystore entry comes from, in the words of messages. */
+    private record Source(SecureSettingsRef ref, SecureSettingsRef.Entry entry) {
+        String field() {
+            return ref.entries().isEmpty() ? FIELD : ref.placeOf(entry) + ": ";
+        }
+
+        String secret() {
+            return "Secret " + ref.secretName() + (entry.path() == null ? "" : " (key " + entry.key() + ")");
+        }
+
+        String subject() {
+            return entry.path() == null
+                    ? "the key " + entry.key() + " of Secret " + ref.secretName()
+                    : "the path " + entry.path();
+        }
+    }
+
     /** @param accepted whether the keystore has the entry already: no node is restarted to take it out */
-    private static Optional<String> problem(String key, String source, String other, boolean accepted) {
+    private static Optional<String> problem(Source source, Source other, boolean accepted) {
+        String name = source.entry().setting();
         if (other != null) {
             return Optional.of(
-                    "the entry " + key + " is in Secret " + other + " and in Secret " + source + ": remove one");
+                    "the entry " + name + " is in " + other.secret() + " and in " + source.secret() + ": remove one");
         }
-        if (key.equals("bootstrap.password")) {
+        if (name.equals("bootstrap.password")) {
             return accepted
                     ? Optional.empty()
-                    : Optional.of("the key " + key + " of Secret " + source
-                            + " has no effect: remove it, and change the password"
+                    : Optional.of(source.subject() + " has no effect: remove it, and change the password"
                             + " of the user elastic in the Secret <cluster>-elastic-user");
         }
         // Passwords of TLS keys and similar secrets are keystore entries; normal settings are not.
-        Optional<String> owned = key.contains("secure_") ? Optional.empty() : OwnedSettings.why(key, true);
+        Optional<String> owned = name.contains("secure_") ? Optional.empty() : OwnedSettings.why(name, true);
         if (owned.isPresent()) {
-            return Optional.of("the key " + key + " of Secret " + source + " is set by the operator (" + owned.get()
-                    + "): remove it");
+            return Optional.of(source.subject() + " is set by the operator (" + owned.get() + "): remove it");
         }
-        return NAME.matcher(key).matches() && !key.equals(SEED)
+        return NAME.matcher(name).matches() && !name.equals(SEED)
                 ? Optional.empty()
-                : Optional.of("the key " + key + " of Secret " + source
-                        + " cannot be the name of a keystore entry: rename or remove it");
+                : Optional.of(source.subject() + " cannot be the name of a keystore entry: rename or remove it");
     }
 
     private static Secret secret(ElasticCluster cluster, Map<String, String> data, Version version) {

@@ -1,7 +1,8 @@
 package dev.shardwright.kibana.resources;
 
-import dev.shardwright.api.HttpService;
+import dev.shardwright.api.Http;
 import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.kubernetes.HttpServices;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -11,7 +12,6 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
@@ -37,23 +37,13 @@ public final class KibanaObjects {
     }
 
     public static Service service(Kibana kibana) {
-        HttpService wanted = kibana.getSpec().http().service();
-        return new ServiceBuilder()
-                .withMetadata(Ownership.metadata(
-                                kibana, KibanaNames.service(kibana.getMetadata().getName()))
-                        .addToAnnotations(wanted.annotations())
-                        .build())
-                .withNewSpec()
-                .withType(wanted.type().name())
-                .withSelector(selector(kibana))
-                .addNewPort()
-                .withName(kibana.getSpec().http().tls().enabled() ? "https" : "http")
-                .withProtocol("TCP")
-                .withPort(KibanaNames.PORT)
-                .withTargetPort(new IntOrString(KibanaNames.PORT))
-                .endPort()
-                .endSpec()
-                .build();
+        Http http = kibana.getSpec().http();
+        return HttpServices.of(
+                Ownership.metadata(
+                        kibana, KibanaNames.service(kibana.getMetadata().getName())),
+                http.service(),
+                selector(kibana),
+                HttpServices.port(KibanaNames.PORT, http.tls().enabled()));
     }
 
     /**
