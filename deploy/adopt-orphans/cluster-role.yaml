@@ -5,7 +5,7 @@ metadata:
 rules:
   # The operator does not delete these objects. But only a user who may delete an object can change its owner.
   - apiGroups: [""]
-    resources: [secrets, services, serviceaccounts]
+    resources: [secrets, serviceaccounts]
     verbs: [delete]
   - apiGroups: [apps]
     resources: [deployments]

@@ -52,8 +52,12 @@ rules:
   - apiGroups: [apps]
     resources: [controllerrevisions]
     verbs: [get, list, watch, create, patch, delete]
+  # delete: the Service of a pool, when it is removed from the spec.
   - apiGroups: [""]
-    resources: [services, secrets, serviceaccounts]
+    resources: [services]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [""]
+    resources: [secrets, serviceaccounts]
     verbs: [get, list, watch, create, patch]
   # delete: the bootstrap ConfigMap, when the cluster has formed.
   - apiGroups: [""]
@@ -69,7 +73,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
-  # patch: to label claims with the cluster whose data they hold, and to enlarge them.
+  # patch: to label claims with the cluster whose data they hold, to enlarge them, and to change their attributes class.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch]

@@ -36,7 +36,7 @@ permissions:
   drillClusters: false
   # Read Kubernetes nodes and volumes, and delete volume claims in the watched namespaces, for storage.replaceLostVolumeAfter.
   lostVolumes: false
-  # Delete Secrets, Services, service accounts and Deployments. On OpenShift, the annotation shardwright.dev/adopt-orphans needs this.
+  # Delete Secrets, service accounts and Deployments. On OpenShift, the annotation shardwright.dev/adopt-orphans needs this.
   adoptOrphans: false
   # Run commands in pods, so that changed keys of repositories need no restart of nodes.
   secureSettingsReload: false

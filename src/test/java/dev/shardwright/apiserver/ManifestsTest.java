@@ -113,6 +113,7 @@ class ManifestsTest {
                 "delete poddisruptionbudgets.policy",
                 "delete networkpolicies.networking.k8s.io",
                 "patch persistentvolumeclaims",
+                "delete services",
                 "create events",
                 "watch events",
                 "create events.events.k8s.io"
