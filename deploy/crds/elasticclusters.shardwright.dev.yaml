@@ -209,21 +209,30 @@ spec:
                             \ a load balancer controller reads."
                           type: object
                         loadBalancerClass:
-                          description: "For the type LoadBalancer: the class of the\
-                            \ load balancer."
+                          description: "Only for the type LoadBalancer: the controller\
+                            \ that creates the load balancer, for example service.k8s.aws/nlb.\
+                            \ Default: that of the Kubernetes cluster. It cannot change\
+                            \ while the type is LoadBalancer."
                           maxLength: 317
                           minLength: 1
                           type: string
+                          x-kubernetes-validations:
+                            - message: loadBalancerClass must be a name such as internal
+                                or example.com/internal
+                              rule: "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?[A-Za-z0-9]([-_.A-Za-z0-9]*[A-Za-z0-9])?$')"
                         loadBalancerSourceRanges:
-                          description: "For the type LoadBalancer: the addresses that\
-                            \ may connect, for example 10.0.0.0/8. Default: all."
+                          description: "Only for the type LoadBalancer: the addresses\
+                            \ that may connect, in CIDR notation, for example 10.0.0.0/8\
+                            \ or 203.0.113.7/32. Default: all."
                           items:
                             type: string
+                            format: cidr
                           maxItems: 100
                           type: array
                         pools:
-                          description: "The pools whose nodes get requests. Default:\
-                            \ all."
+                          description: "The names of the pools whose nodes get requests,\
+                            \ for example all without the role master. Default: all\
+                            \ pools. A change restarts no node."
                           items:
                             type: string
                             maxLength: 63
@@ -239,6 +248,28 @@ spec:
                             - NodePort
                           type: string
                       type: object
+                      x-kubernetes-validations:
+                        - fieldPath: .loadBalancerSourceRanges
+                          message: "loadBalancerSourceRanges needs type: LoadBalancer.\
+                            \ Other types do not restrict who may connect"
+                          rule: (has(self.type) && self.type == 'LoadBalancer') ||
+                            !has(self.loadBalancerSourceRanges) || size(self.loadBalancerSourceRanges)
+                            == 0
+                        - fieldPath: .loadBalancerClass
+                          message: "loadBalancerClass needs type: LoadBalancer"
+                          rule: (has(self.type) && self.type == 'LoadBalancer') ||
+                            !has(self.loadBalancerClass)
+                        - fieldPath: .loadBalancerClass
+                          message: "Kubernetes cannot change, add or remove the loadBalancerClass\
+                            \ of a load balancer. First set type: ClusterIP without\
+                            \ the other loadBalancer fields, which deletes the load\
+                            \ balancer and its address. Then set type: LoadBalancer\
+                            \ with the new class"
+                          rule: '!(has(self.type) && self.type == ''LoadBalancer'')
+                            || !has(oldSelf.type) || oldSelf.type != ''LoadBalancer''
+                            || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)
+                            && (!has(self.loadBalancerClass) || self.loadBalancerClass
+                            == oldSelf.loadBalancerClass))'
                     tls:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."
@@ -597,26 +628,36 @@ spec:
                         type: array
                         x-kubernetes-list-type: set
                       service:
-                        description: "A Service for the HTTP port of the nodes of\
-                          \ this pool. Default: none."
+                        description: "The Service <cluster>-<pool>-pool, for the HTTP\
+                          \ port of the nodes of this pool. {} is sufficient. Default:\
+                          \ none. It is deleted when you remove this entry. A change\
+                          \ restarts no node."
                         properties:
                           annotations:
                             additionalProperties:
                               type: string
-                            description: Annotations of the Service.
+                            description: "Annotations of the Service, for example\
+                              \ those a load balancer controller reads."
                             type: object
                           loadBalancerClass:
-                            description: "For the type LoadBalancer: the class of\
-                              \ the load balancer."
+                            description: "Only for the type LoadBalancer: the controller\
+                              \ that creates the load balancer, for example service.k8s.aws/nlb.\
+                              \ Default: that of the Kubernetes cluster. It cannot\
+                              \ change while the type is LoadBalancer."
                             maxLength: 317
                             minLength: 1
                             type: string
+                            x-kubernetes-validations:
+                              - message: loadBalancerClass must be a name such as
+                                  internal or example.com/internal
+                                rule: "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?[A-Za-z0-9]([-_.A-Za-z0-9]*[A-Za-z0-9])?$')"
                           loadBalancerSourceRanges:
-                            description: "For the type LoadBalancer: the addresses\
-                              \ that may connect, for example 10.0.0.0/8. Default:\
-                              \ all."
+                            description: "Only for the type LoadBalancer: the addresses\
+                              \ that may connect, in CIDR notation, for example 10.0.0.0/8\
+                              \ or 203.0.113.7/32. Default: all."
                             items:
                               type: string
+                              format: cidr
                             maxItems: 100
                             type: array
                           type:
@@ -627,6 +668,28 @@ spec:
                               - NodePort
                             type: string
                         type: object
+                        x-kubernetes-validations:
+                          - fieldPath: .loadBalancerSourceRanges
+                            message: "loadBalancerSourceRanges needs type: LoadBalancer.\
+                              \ Other types do not restrict who may connect"
+                            rule: (has(self.type) && self.type == 'LoadBalancer')
+                              || !has(self.loadBalancerSourceRanges) || size(self.loadBalancerSourceRanges)
+                              == 0
+                          - fieldPath: .loadBalancerClass
+                            message: "loadBalancerClass needs type: LoadBalancer"
+                            rule: (has(self.type) && self.type == 'LoadBalancer')
+                              || !has(self.loadBalancerClass)
+                          - fieldPath: .loadBalancerClass
+                            message: "Kubernetes cannot change, add or remove the\
+                              \ loadBalancerClass of a load balancer. First set type:\
+                              \ ClusterIP without the other loadBalancer fields, which\
+                              \ deletes the load balancer and its address. Then set\
+                              \ type: LoadBalancer with the new class"
+                            rule: '!(has(self.type) && self.type == ''LoadBalancer'')
+                              || !has(oldSelf.type) || oldSelf.type != ''LoadBalancer''
+                              || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)
+                              && (!has(self.loadBalancerClass) || self.loadBalancerClass
+                              == oldSelf.loadBalancerClass))'
                       storage:
                         description: The volume of each node.
                         properties:
@@ -665,11 +728,19 @@ spec:
                             maxLength: 253
                             type: string
                           volumeAttributesClassName:
-                            description: VolumeAttributesClass of the volumes. It
-                              can change.
+                            description: "VolumeAttributesClass of the volumes, which\
+                              \ sets for example IOPS and throughput. Default: none.\
+                              \ A change modifies the existing volumes without a restart.\
+                              \ If you remove the field, they keep their class. It\
+                              \ needs Kubernetes 1.34, or the feature gate VolumeAttributesClass."
                             maxLength: 253
                             minLength: 1
                             type: string
+                            x-kubernetes-validations:
+                              - message: "storage.volumeAttributesClassName must be\
+                                  \ the name of a VolumeAttributesClass: lower-case\
+                                  \ letters, digits, - and ."
+                                rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                         required:
                           - size
                         type: object
@@ -812,11 +883,13 @@ spec:
                   type: string
                 secureSettings:
                   description: "Secrets whose keys become entries of the Elasticsearch\
-                    \ keystore, for example s3.client.default.access_key."
+                    \ keystore, for example s3.client.default.access_key. With entries,\
+                    \ you select keys and rename them."
                   items:
                     properties:
                       entries:
-                        description: "The keys to use. Default: all keys of the Secret,\
+                        description: "The keys to use, and the names of their settings.\
+                          \ Other keys of the Secret are ignored. Default: all keys,\
                           \ each as the setting of the same name."
                         items:
                           properties:
@@ -826,8 +899,8 @@ spec:
                               minLength: 1
                               type: string
                             path:
-                              description: "The name of the setting. Default: the\
-                                \ key."
+                              description: "The name of the setting that gets the\
+                                \ value of this key. Default: the key."
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -1013,6 +1086,12 @@ spec:
                   message: "nodePools: at least one pool needs the role data (or data_content)"
                   rule: "self.nodePools.exists(p, 'data' in p.roles || 'data_content'\
                     \ in p.roles)"
+                - fieldPath: .http.service.pools
+                  message: "http.service.pools has a name that is not in nodePools:\
+                    \ correct or remove it"
+                  rule: "!has(self.http) || !has(self.http.service) || !has(self.http.service.pools)\
+                    \ || self.http.service.pools.all(n, self.nodePools.exists(p, p.name\
+                    \ == n))"
                 - fieldPath: .clusterName
                   message: "clusterName cannot be changed, added or removed: nodes\
                     \ with different names do not join each other. To rename the cluster,\

@@ -156,16 +156,24 @@ spec:
                             \ a load balancer controller reads."
                           type: object
                         loadBalancerClass:
-                          description: "For the type LoadBalancer: the class of the\
-                            \ load balancer."
+                          description: "Only for the type LoadBalancer: the controller\
+                            \ that creates the load balancer, for example service.k8s.aws/nlb.\
+                            \ Default: that of the Kubernetes cluster. It cannot change\
+                            \ while the type is LoadBalancer."
                           maxLength: 317
                           minLength: 1
                           type: string
+                          x-kubernetes-validations:
+                            - message: loadBalancerClass must be a name such as internal
+                                or example.com/internal
+                              rule: "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?[A-Za-z0-9]([-_.A-Za-z0-9]*[A-Za-z0-9])?$')"
                         loadBalancerSourceRanges:
-                          description: "For the type LoadBalancer: the addresses that\
-                            \ may connect, for example 10.0.0.0/8. Default: all."
+                          description: "Only for the type LoadBalancer: the addresses\
+                            \ that may connect, in CIDR notation, for example 10.0.0.0/8\
+                            \ or 203.0.113.7/32. Default: all."
                           items:
                             type: string
+                            format: cidr
                           maxItems: 100
                           type: array
                         type:
@@ -177,6 +185,28 @@ spec:
                             - NodePort
                           type: string
                       type: object
+                      x-kubernetes-validations:
+                        - fieldPath: .loadBalancerSourceRanges
+                          message: "loadBalancerSourceRanges needs type: LoadBalancer.\
+                            \ Other types do not restrict who may connect"
+                          rule: (has(self.type) && self.type == 'LoadBalancer') ||
+                            !has(self.loadBalancerSourceRanges) || size(self.loadBalancerSourceRanges)
+                            == 0
+                        - fieldPath: .loadBalancerClass
+                          message: "loadBalancerClass needs type: LoadBalancer"
+                          rule: (has(self.type) && self.type == 'LoadBalancer') ||
+                            !has(self.loadBalancerClass)
+                        - fieldPath: .loadBalancerClass
+                          message: "Kubernetes cannot change, add or remove the loadBalancerClass\
+                            \ of a load balancer. First set type: ClusterIP without\
+                            \ the other loadBalancer fields, which deletes the load\
+                            \ balancer and its address. Then set type: LoadBalancer\
+                            \ with the new class"
+                          rule: '!(has(self.type) && self.type == ''LoadBalancer'')
+                            || !has(oldSelf.type) || oldSelf.type != ''LoadBalancer''
+                            || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)
+                            && (!has(self.loadBalancerClass) || self.loadBalancerClass
+                            == oldSelf.loadBalancerClass))'
                     tls:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."
@@ -329,6 +359,28 @@ spec:
                     \ A change restarts Kibana."
                   items:
                     properties:
+                      entries:
+                        description: "The keys to use, and the names of their settings.\
+                          \ Other keys of the Secret are ignored. Default: all keys,\
+                          \ each as the setting of the same name."
+                        items:
+                          properties:
+                            key:
+                              description: A key of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            path:
+                              description: "The name of the setting that gets the\
+                                \ value of this key. Default: the key."
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                            - key
+                          type: object
+                        maxItems: 100
+                        type: array
                       secretName:
                         description: Name of a Secret in this namespace.
                         maxLength: 253

@@ -183,11 +183,20 @@ spec:
                               maxLength: 253
                               type: string
                             volumeAttributesClassName:
-                              description: VolumeAttributesClass of the volumes. It
-                                can change.
+                              description: "VolumeAttributesClass of the volumes,\
+                                \ which sets for example IOPS and throughput. Default:\
+                                \ none. A change modifies the existing volumes without\
+                                \ a restart. If you remove the field, they keep their\
+                                \ class. It needs Kubernetes 1.34, or the feature\
+                                \ gate VolumeAttributesClass."
                               maxLength: 253
                               minLength: 1
                               type: string
+                              x-kubernetes-validations:
+                                - message: "storage.volumeAttributesClassName must\
+                                    \ be the name of a VolumeAttributesClass: lower-case\
+                                    \ letters, digits, - and ."
+                                  rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                           required:
                             - size
                           type: object

@@ -89,6 +89,12 @@ public enum ConditionReason implements Reason {
             "True",
             "the storage driver cannot enlarge a volume to `storage.size`; the message quotes it",
             "correct the cause, or [take the size back](operations.md#volumes-that-do-not-grow)"),
+    VolumeModificationFailed(
+            Stalled,
+            "True",
+            "volumes do not get `storage.volumeAttributesClassName`: Kubernetes does not support the field, the class"
+                    + " does not exist, or the storage driver refuses it",
+            "see [attributes of volumes](operations.md#attributes-of-volumes). Other changes are still applied"),
     PodsNotTerminating(
             Stalled,
             "True",
@@ -303,7 +309,7 @@ public enum ConditionReason implements Reason {
     SecureSettingsMissing(
             CredentialsValid,
             "False",
-            "a Secret of `secureSettings` is missing or empty. Nodes keep its settings",
+            "a Secret of `secureSettings` is missing or empty, or lacks a key of its `entries`. Nodes keep its settings",
             "create it again, or remove the entry"),
 
     DisksFillUp(

@@ -141,8 +141,9 @@ public record NodePool(
                 + " nodes in replicas.")
         Autoscaling autoscaling,
 
-        @JsonPropertyDescription("A Service for the HTTP port of the nodes of this pool. Default: none.")
-        PoolService service) {
+        @JsonPropertyDescription("The Service <cluster>-<pool>-pool, for the HTTP port of the nodes of this pool. {} is"
+                + " sufficient. Default: none. It is deleted when you remove this entry. A change restarts no node.")
+        HttpService service) {
 
     /** For Kubernetes, m means thousandths. With so few digits, that would be less than any heap. */
     private static final Pattern JVM_SIZE = Pattern.compile("[1-9][0-9]{0,6}[mg]");

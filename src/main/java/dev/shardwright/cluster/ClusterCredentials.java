@@ -40,7 +40,7 @@ record ClusterCredentials(
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
         IdentitySupport support = IdentitySupport.of(cluster, seen);
         return manager.reconcile(
-                spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
+                spec.forCertificates(service -> caches.own(Service.class, cluster, service)),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
                 RepositoryKeys.of(

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.plan.QuantityNotation;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The cluster that the operator makes real: the spec of the user, and what the operator adds to it. All additions are made
@@ -30,9 +31,9 @@ public record EffectiveSpec(ElasticCluster cluster) {
     /** The part of the effective spec that does not depend on credentials. */
     public record Draft(ElasticCluster cluster, NodeIdentities identities) {
 
-        /** With the addresses of the load balancer. Only the HTTP certificate gets them. */
-        public ElasticCluster forCertificates(Optional<Service> httpService) {
-            return LoadBalancerNames.addTo(cluster, httpService);
+        /** With the addresses of the load balancers. Only the HTTP certificate gets them. */
+        public ElasticCluster forCertificates(Function<String, Optional<Service>> services) {
+            return LoadBalancerNames.addTo(cluster, services);
         }
 
         /**

@@ -1,6 +1,5 @@
 package dev.shardwright.kibana;
 
-import dev.shardwright.api.SecretRef;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
@@ -22,7 +21,6 @@ import dev.shardwright.kubernetes.pods.YmlSettings;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +36,7 @@ final class ConfigurationRule {
     private final KibanaCredentials credentials;
     private final String registry;
     private final ElasticVersion version;
+    private final SecretSettings secureSettings;
 
     /** Why Kibana keeps this version although another one is wanted. */
     private final Optional<Finding> held;
@@ -52,6 +51,7 @@ final class ConfigurationRule {
         this.registry = registry;
         this.version = rule.version().orElseThrow();
         this.held = rule.finding();
+        this.secureSettings = SecretSettings.of(spec.secureSettings(), view.secrets(), this::problemOfSettings);
     }
 
     /** The decision for a cluster that is known. */
@@ -98,8 +98,7 @@ final class ConfigurationRule {
                 cluster.upgradedFrom(view, version)
                         .flatMap(from -> PodTemplateRule.problemOfUpgrade(spec.podTemplate(), from, version)),
                 PodTemplateRule.problem(spec.podTemplate()));
-        return Stream.concat(ofSpec, spec.secureSettings().stream().map(this::problemOfSecret))
-                .flatMap(Optional::stream);
+        return Stream.concat(ofSpec.flatMap(Optional::stream), secureSettings.problems().stream());
     }
 
     private Optional<Finding> problemOfLogin() {
@@ -111,30 +110,10 @@ final class ConfigurationRule {
                                 "the nodes of the cluster do not know the user of Kibana yet: they load it within about two minutes"));
     }
 
-    private Optional<Finding> problemOfSecret(SecretRef ref) {
-        String field = "spec.secureSettings: Secret " + ref.secretName();
-        Optional<Secret> secret = view.secrets().get(ref.secretName());
-        return secret.isPresent()
-                ? problemOfSettings(field, NamedSecrets.text(secret.get()).keySet())
-                : Optional.of(new Finding(
-                        KibanaReason.SecretMissing,
-                        field + " does not exist in this namespace: create it, or remove it"));
-    }
-
     private Optional<Finding> problemOfSettings(String field, Collection<String> names) {
         return cluster.upgradedFrom(view, version)
                 .flatMap(from -> SettingsRule.problemOfUpgrade(field, names, from, version))
                 .or(() -> SettingsRule.problem(field, names, Optional.of(version)));
-    }
-
-    private Map<String, String> secureSettings() {
-        Map<String, String> settings = new HashMap<>();
-        for (SecretRef ref : spec.secureSettings()) {
-            view.secrets().get(ref.secretName()).map(NamedSecrets::text).ifPresent(settings::putAll);
-        }
-        // echo adds a line break.
-        settings.replaceAll((setting, value) -> value.replaceAll("[\r\n]+$", ""));
-        return settings;
     }
 
     private KeysRule keys() {
@@ -143,7 +122,8 @@ final class ConfigurationRule {
                 spec.encryptionKeysSecretName() != null,
                 view.secrets().get(view.keysSecret()).map(NamedSecrets::text),
                 view.deployed().flatMap(d -> KibanaYml.keys(d.yml())),
-                secureSettings()
+                secureSettings
+                        .values()
                         .getOrDefault(
                                 KeysRule.EARLIER,
                                 String.valueOf(
@@ -200,7 +180,7 @@ final class ConfigurationRule {
                         view.kibana(), cluster.access().target().orElseThrow()),
                 cluster.acceptedLogin(view).orElseThrow(),
                 keys,
-                secureSettings(),
+                secureSettings.values(),
                 credentials.certificate().certificate());
         return Optional.of(Rendering.of(inputs, view.unchanged(), registry));
     }

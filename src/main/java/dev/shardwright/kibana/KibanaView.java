@@ -1,6 +1,6 @@
 package dev.shardwright.kibana;
 
-import dev.shardwright.api.SecretRef;
+import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.connection.ClusterResolver;
@@ -65,7 +65,7 @@ record KibanaView(
         KibanaSpec spec = kibana.getSpec();
         Set<String> names = new TreeSet<>();
         names.add(keysSecret(kibana));
-        spec.secureSettings().stream().map(SecretRef::secretName).forEach(names::add);
+        spec.secureSettings().stream().map(SecureSettingsRef::secretName).forEach(names::add);
         Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
         names.addAll(ClusterResolver.secrets(spec));
         return names;

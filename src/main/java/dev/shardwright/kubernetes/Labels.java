@@ -20,6 +20,12 @@ public final class Labels {
     /** "true" on pods and claims of nodes that hold shards. */
     public static final String HOLDS_SHARDS = Names.GROUP + "/holds-shards";
 
+    /** "true" on pods of the pools in http.service.pools. A selector of a Service cannot list several pools. */
+    public static final String SERVES_HTTP = Names.GROUP + "/serves-http";
+
+    /** Annotation on claims: the VolumeAttributesClass that was not stored, because Kubernetes does not support them. */
+    public static final String UNSUPPORTED_ATTRIBUTES_CLASS = Names.GROUP + "/unsupported-attributes-class";
+
     /** On claims: the UUID of the Elasticsearch cluster whose data they hold. */
     public static final String CLUSTER_UUID = Names.GROUP + "/cluster-uuid";
 

@@ -76,6 +76,11 @@ public final class Names {
         return cluster + "-http";
     }
 
+    /** The Service for clients of one pool. With -http at the end, it could be that of another cluster or of a Kibana. */
+    public static String poolService(String cluster, String pool) {
+        return statefulSet(cluster, pool) + "-pool";
+    }
+
     /** The Secret with the private keys of the cluster's certificate authorities. No pod mounts it. */
     public static String authorities(String cluster) {
         return cluster + "-ca";

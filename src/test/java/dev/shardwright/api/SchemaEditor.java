@@ -86,6 +86,12 @@ final class SchemaEditor {
         return this;
     }
 
+    /** The format that the API server requires of each entry, for example cidr. */
+    SchemaEditor itemFormat(String path, String format) {
+        ((ObjectNode) at(path).get("items")).put("format", format);
+        return this;
+    }
+
     /** Makes these spec fields immutable after {@code status.startedAt} is set. */
     SchemaEditor fixedOnceStarted(String message, String... fields) {
         String same = Arrays.stream(fields).map(SchemaEditor::isSame).collect(Collectors.joining(" && ", "(", ")"));
@@ -105,6 +111,12 @@ final class SchemaEditor {
                 .put("fieldPath", fieldPath)
                 .put("message", message)
                 .put("rule", rule);
+    }
+
+    /** For a type that is also used inside a list, where a CRD has no defaults. */
+    SchemaEditor withoutDefault(String path) {
+        at(path).remove("default");
+        return this;
     }
 
     SchemaEditor remove(String path, String field) {

@@ -15,6 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SamplesTest {
     private static final Path SAMPLES = Path.of("samples");
 
+    /** They have none of our kinds, and need a controller of another project. {@link RouteSamplesTest} checks them. */
+    private static final List<Path> ROUTES =
+            List.of(SAMPLES.resolve("ingress.yaml"), SAMPLES.resolve("http-route.yaml"));
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("samples")
     void isAcceptedWithoutWarningAndAppliedAgainChangesNothing(Path sample) throws IOException {
@@ -34,7 +38,7 @@ class SamplesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("samples")
+    @MethodSource("files")
     void beginsWithACommentAndIsListedInTheReadme(Path sample) throws IOException {
         List<String> lines = Files.readAllLines(sample);
         assertThat(lines.stream().takeWhile(line -> line.startsWith("#"))).hasSizeBetween(2, 4);
@@ -67,6 +71,10 @@ class SamplesTest {
     }
 
     static Stream<Path> samples() throws IOException {
+        return files().filter(file -> !ROUTES.contains(file));
+    }
+
+    static Stream<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(SAMPLES)) {
             return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList().stream();
         }

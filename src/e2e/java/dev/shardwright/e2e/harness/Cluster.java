@@ -216,13 +216,18 @@ public final class Cluster {
 
     /** The names of the pods to which its Service sends new connections. */
     public List<String> endpoints() {
+        return endpoints(Names.httpService(name));
+    }
+
+    /** The same for any Service. */
+    public List<String> endpoints(String service) {
         return namespace
                 .client()
                 .discovery()
                 .v1()
                 .endpointSlices()
                 .inNamespace(namespace.name())
-                .withLabel("kubernetes.io/service-name", Names.httpService(name))
+                .withLabel("kubernetes.io/service-name", service)
                 .list()
                 .getItems()
                 .stream()

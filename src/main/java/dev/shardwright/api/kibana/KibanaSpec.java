@@ -11,7 +11,7 @@ import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.Http;
 import dev.shardwright.api.PodUser;
 import dev.shardwright.api.ResourceRules;
-import dev.shardwright.api.SecretRef;
+import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.snapshot.ObjectName;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
@@ -120,7 +120,7 @@ public record KibanaSpec(
         @Size(max = 100)
         @JsonPropertyDescription("Secrets whose keys are settings of Kibana that must stay secret, for"
                 + " example xpack.actions.preconfigured.mail.secrets.password. A change restarts Kibana.")
-        List<SecretRef> secureSettings,
+        List<SecureSettingsRef> secureSettings,
 
         @Size(min = 1, max = 253)
         @ValidationRule(value = ObjectName.RULE, message = ObjectName.MESSAGE)

@@ -11,6 +11,7 @@ import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
+import dev.shardwright.kubernetes.errors.Rejection;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -50,6 +51,8 @@ public final class KubernetesActions {
                     switch (action) {
                         case KubernetesAction.UntrackClaim(var claim) -> untrack(claim);
                         case KubernetesAction.UpdateClaim(var before, var desired) -> updateClaim(before, desired);
+                        case KubernetesAction.ChangeAttributesClass(var claim, var name) ->
+                            changeAttributesClass(claim, name);
                         case KubernetesAction.ChangeMetadata(var object, var change) ->
                             patch(object, change.labels(), change.annotations());
                         case KubernetesAction.ReplacePod(var pod, var why) -> replace(pod, why);
@@ -76,6 +79,11 @@ public final class KubernetesActions {
         return caches.list(kind, cluster).stream()
                 .filter(o -> Ownership.by(cluster, o))
                 .toList();
+    }
+
+    /** Changes labels of a pod. A null removes one. */
+    List<ApplyFailure> label(Pod pod, Map<String, String> labels) {
+        return patch(pod, labels, Map.of());
     }
 
     /** The versions of those of the desired Secrets that exist, by name. */
@@ -168,6 +176,22 @@ public final class KubernetesActions {
             return List.of();
         } catch (KubernetesClientException e) {
             return List.of(ApiErrors.failure(Names.withKind(object), e));
+        }
+    }
+
+    /** Without the feature gate, the API server drops or refuses the field. The claim records that, so it is sent once. */
+    private List<ApplyFailure> changeAttributesClass(PersistentVolumeClaim claim, String name) {
+        Map<String, String> unsupported = Map.of(Labels.UNSUPPORTED_ATTRIBUTES_CLASS, name);
+        try {
+            PersistentVolumeClaim patched = api.patchSpec(claim, Map.of("volumeAttributesClassName", name));
+            caches.remember(PersistentVolumeClaim.class, patched, Optional.of(claim));
+            return patched.getSpec().getVolumeAttributesClassName() == null
+                    ? patch(patched, Map.of(), unsupported)
+                    : List.of();
+        } catch (KubernetesClientException e) {
+            return Rejection.isOfFeatureGate(e)
+                    ? patch(claim, Map.of(), unsupported)
+                    : List.of(ApiErrors.failure(Names.withKind(claim), e));
         }
     }
 

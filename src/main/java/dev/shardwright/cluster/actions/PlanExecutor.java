@@ -25,6 +25,7 @@ public final class PlanExecutor {
     private final Applier applier;
     private final KubernetesActions actions;
     private final BudgetWriter budgets;
+    private final ServiceWriter services;
     private final ClaimCheck claimCheck;
     private final ElasticsearchSteps elasticsearch;
     private final String registry;
@@ -43,6 +44,7 @@ public final class PlanExecutor {
         this.applier = applier;
         this.actions = actions;
         this.budgets = new BudgetWriter(applier, actions);
+        this.services = new ServiceWriter(applier, actions);
         this.claimCheck = claimCheck;
         this.elasticsearch = elasticsearch;
         this.registry = registry;
@@ -81,11 +83,13 @@ public final class PlanExecutor {
                     .forEach(set -> apply(failures, cluster, seen, set));
             failures.addAll(foreign.values());
         }
+        failures.addAll(services.write(cluster, seen));
         followSpec(failures, cluster, Writer.AfterPods);
         failures.addAll(budgets.write(cluster, seen, plan));
         boolean stale = failures.stream().anyMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache);
         if (!stale) {
             failures.addAll(actions.execute(cluster, plan.actions()));
+            failures.addAll(services.labelPods(cluster, seen));
         }
         if (!stale && !plan.elasticsearchSteps().isEmpty()) {
             elasticsearch.request(ResourceID.fromResource(cluster), plan.elasticsearchSteps());

@@ -20,7 +20,10 @@ public sealed interface KubernetesAction {
                 List.of(Labels.VOTE_WITHDRAWN, EmptyVolumes.FOUND_EMPTY, VolumeSizes.REQUESTED);
     }
 
-    /** Changes the labels and annotations that a pod or a claim has from spec.metadata. */
+    /** Requests another VolumeAttributesClass for the volume of a claim. */
+    record ChangeAttributesClass(PersistentVolumeClaim claim, String name) implements KubernetesAction {}
+
+    /** Changes labels and annotations of a pod or a claim, for example those from spec.metadata. */
     record ChangeMetadata(HasMetadata object, SpecMetadata.Change change) implements KubernetesAction {}
 
     /** Deletes exactly this pod (its resourceVersion must match). Its StatefulSet, if any, creates it again. */

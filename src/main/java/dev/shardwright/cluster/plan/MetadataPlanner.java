@@ -32,6 +32,8 @@ final class MetadataPlanner {
             case KubernetesAction.ReplacePod(var pod, var why) -> Stream.of(pod);
             case KubernetesAction.UpdateClaim(var before, var desired) -> Stream.of(before);
             case KubernetesAction.UntrackClaim(var claim) -> Stream.of(claim);
+            case KubernetesAction.ChangeAttributesClass(var claim, var name) -> Stream.of(claim);
+            case KubernetesAction.ChangeMetadata(var object, var change) -> Stream.of(object);
             default -> Stream.of();
         };
     }

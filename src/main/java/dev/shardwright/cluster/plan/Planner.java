@@ -68,6 +68,7 @@ public final class Planner {
         List<ElasticsearchStep> steps = new ArrayList<>();
         if (mayAct) {
             actions.addAll(KubernetesActionPlanner.plan(s, nodes, replacements));
+            actions.addAll(VolumeAttributes.of(cluster, nodes).actions());
             actions.addAll(MetadataPlanner.plan(s, actions));
             steps.addAll(DrainPlanner.steps(s, nodes, replacements));
             steps.addAll(votes.steps());

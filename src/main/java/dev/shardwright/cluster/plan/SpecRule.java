@@ -50,6 +50,10 @@ public enum SpecRule {
     UnsupportedVersion(SpecRule::unsupportedVersion),
     /** Nodes of a running pool must keep the role master, the ability to be elected, and the last data role. */
     RoleRemoved(SpecRule::roleRemoved),
+    /** Nodes that an earlier resource has left must have the cluster name of this one. */
+    OtherClusterName(ClusterNameRule::check),
+    /** The pools that the Service selects must exist. */
+    UnknownServicePool(SpecRule::unknownServicePool),
     /** Users cannot set the settings that the operator sets. */
     ReservedSetting(SpecRule::reservedSetting),
     /** The settings must fit into the annotations of a pod, from which a file is created. */
@@ -213,6 +217,14 @@ public enum SpecRule {
 
     private static boolean isOf(PersistentVolumeClaim claim, String pool) {
         return pool.equals(claim.getMetadata().getLabels().get(Labels.POOL)) && VolumeClaims.isLabelled(claim);
+    }
+
+    private static List<Problem> unknownServicePool(ElasticCluster cluster, Observation seen) {
+        return cluster.getSpec().http().service().pools().stream()
+                .filter(pool -> cluster.getSpec().pool(pool).isEmpty())
+                .map(pool -> invalid("spec.http.service.pools: there is no pool " + pool
+                        + " in spec.nodePools: correct or remove it"))
+                .toList();
     }
 
     private static List<Problem> reservedSetting(ElasticCluster cluster, Observation seen) {

@@ -93,7 +93,8 @@ public final class VolumeSizes {
         return Quantities.isMore(one, other) ? other : one;
     }
 
-    private static Stream<PersistentVolumeClaim> claims(NodePool pool, List<NodePlan> nodes) {
+    /** The claims of the nodes that stay in a pool. */
+    static Stream<PersistentVolumeClaim> claims(NodePool pool, List<NodePlan> nodes) {
         return nodes.stream()
                 .filter(node -> node.pool().equals(pool.name()) && node.intent() != Intent.Remove)
                 .flatMap(node -> node.view().claim().stream())

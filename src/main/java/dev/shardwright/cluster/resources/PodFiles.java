@@ -3,6 +3,7 @@ package dev.shardwright.cluster.resources;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.io.IOException;
@@ -66,6 +67,11 @@ public final class PodFiles {
     /** The elasticsearch.yml of the nodes from a template; empty if it does not contain the files. */
     static Optional<String> settings(PodTemplateSpec template) {
         return Optional.ofNullable(template.getMetadata().getAnnotations()).map(a -> a.get(Labels.FILE + SETTINGS));
+    }
+
+    /** The cluster.name of the nodes from a template; empty if it does not contain the files. */
+    public static Optional<String> clusterName(PodTemplateSpec template) {
+        return settings(template).flatMap(yml -> YmlSettings.read(yml, "cluster.name", String.class));
     }
 
     /** The Elasticsearch roles of the nodes from a template; none if it does not contain the files. */

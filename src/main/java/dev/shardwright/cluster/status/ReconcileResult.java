@@ -16,6 +16,7 @@ import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.VolumeAttributes;
 import dev.shardwright.cluster.plan.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -140,6 +141,10 @@ public record ReconcileResult(
     /** The volumes that are smaller than the spec requires. */
     List<VolumeSizes.Growth> growing() {
         return VolumeSizes.growing(cluster, seen, plan.nodes());
+    }
+
+    VolumeAttributes volumeAttributes() {
+        return VolumeAttributes.of(cluster, plan.nodes());
     }
 
     /** Why the master nodes may be unable to elect a master. */

@@ -141,7 +141,8 @@ final class StalledCondition {
                         .flatMap(details ->
                                 ReplicaReturnRule.refusal(report.plan().nodes(), details)))
                 .or(() -> VolumeSizes.shrunk(
-                        report.cluster(), report.seen(), report.plan().nodes()));
+                        report.cluster(), report.seen(), report.plan().nodes()))
+                .or(() -> report.volumeAttributes().problem());
     }
 
     /** What does not block the operator, but needs a user sooner or later. */

@@ -181,7 +181,7 @@ public final class StatusReport {
         List<NodePlan> changing =
                 report.plan().nodes().stream().filter(n -> !n.isDone()).toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
-            Optional<String> volumes = growingVolumes(report);
+            Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
                 return reconciling(report, ConditionReason.ChangesPending, volumes.get());
             }
@@ -210,10 +210,11 @@ public final class StatusReport {
                 steps + (changing.isEmpty() ? "" : ConditionMessages.of(changing)));
     }
 
-    private static Optional<String> growingVolumes(ReconcileResult report) {
+    private static Optional<String> changingVolumes(ReconcileResult report) {
         return Optional.of(report.growing())
                 .filter(volumes -> !volumes.isEmpty())
-                .map(volumes -> "volumes are being enlarged: " + KubernetesWaits.describe(volumes));
+                .map(volumes -> "volumes are being enlarged: " + KubernetesWaits.describe(volumes))
+                .or(() -> report.volumeAttributes().progress());
     }
 
     private static Condition reconciling(ReconcileResult report, ConditionReason reason, String message) {
@@ -246,6 +247,6 @@ public final class StatusReport {
                 .filter(n -> n.blockedBy() != null)
                 .findFirst()
                 .map(n -> n.blockedBy() + ": " + n.node() + " " + n.message())
-                .or(() -> growingVolumes(report));
+                .or(() -> changingVolumes(report));
     }
 }

@@ -48,6 +48,14 @@ public final class ClientKubernetesApi implements KubernetesApi {
     }
 
     @Override
+    public <T extends HasMetadata> T patchSpec(T object, Map<String, String> fields) {
+        Map<String, Object> patch =
+                Map.of("metadata", Map.of("uid", object.getMetadata().getUid()), "spec", fields);
+        return TrimmedItemStore.trimmed(
+                client.resource(object).patch(ServerSideApply.MERGE, Serialization.asJson(patch)));
+    }
+
+    @Override
     public void dryRun(HasMetadata object) {
         client.resource(object).dryRun().patch(ServerSideApply.FORCED);
         pods.check(object);

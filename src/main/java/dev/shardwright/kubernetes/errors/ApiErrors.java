@@ -11,12 +11,21 @@ public final class ApiErrors {
             + " To allow this: kubectl apply -k deploy/adopt-orphans (for an operator of one namespace:"
             + " deploy/namespaced/adopt-orphans; with Helm: permissions.adoptOrphans)";
 
+    private static final String OTHER_CLASS = "it has another loadBalancerClass than the spec, and Kubernetes cannot"
+            + " change that. Delete the Service: the operator creates it again, with a new load balancer and address";
+
     private ApiErrors() {}
 
     public static ApplyFailure failure(String object, KubernetesClientException e) {
         ApplyFailure.Kind kind = Rejection.is(e) ? ApplyFailure.Kind.Rejected : ApplyFailure.Kind.Transient;
-        return new ApplyFailure(
-                kind, object, object + ": " + (Rejection.isOfAdoption(e) ? ADOPTION : Rejection.message(e)));
+        return new ApplyFailure(kind, object, object + ": " + explained(e));
+    }
+
+    private static String explained(KubernetesClientException e) {
+        if (Rejection.isOfAdoption(e)) {
+            return ADOPTION;
+        }
+        return Rejection.isOfLoadBalancerClass(e) ? OTHER_CLASS : Rejection.message(e);
     }
 
     public static boolean isNotFound(KubernetesClientException e) {

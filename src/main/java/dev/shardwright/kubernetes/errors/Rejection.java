@@ -30,6 +30,16 @@ public final class Rejection {
         return e.getCode() == FORBIDDEN && message(e).contains(OWNER_NEEDS_DELETE);
     }
 
+    /** Whether a Service would get another loadBalancerClass. */
+    static boolean isOfLoadBalancerClass(KubernetesClientException e) {
+        return is(e) && message(e).matches(".*spec[.]loadBalancerClass: .*may not change once set.*");
+    }
+
+    /** Whether the request needs a feature of Kubernetes that is turned off. */
+    public static boolean isOfFeatureGate(KubernetesClientException e) {
+        return is(e) && message(e).contains("feature gate is disabled");
+    }
+
     /** Whether the same request will be refused again until a user changes something. */
     public static boolean is(KubernetesClientException e) {
         int code = e.getCode();

@@ -18,6 +18,11 @@ public class NoKubernetes implements KubernetesApi {
     }
 
     @Override
+    public <T extends HasMetadata> T patchSpec(T object, Map<String, String> fields) {
+        throw unexpected("patchSpec");
+    }
+
+    @Override
     public <T extends HasMetadata> T patchMetadata(
             T object, Map<String, String> labels, Map<String, String> annotations) {
         throw unexpected("patchMetadata");

@@ -396,6 +396,14 @@ class SpecRuleTest {
                 .isEmpty();
     }
 
+    @Test
+    void serviceCannotSelectAnUnknownPool() {
+        assertThat(check(Fixtures.clusterWith("http: {service: {pools: [data, hot]}}")))
+                .extracting(Problem::message)
+                .containsExactly(
+                        "spec.http.service.pools: there is no pool hot in spec.nodePools: correct or remove it");
+    }
+
     private static List<Problem> check(ElasticCluster cluster) {
         return check(cluster, new World(cluster).observe());
     }

@@ -186,6 +186,7 @@ class DesiredObjectsTest {
         ChildObjects.all().stream()
                 .filter(child -> child.make() != null)
                 .forEach(child -> all.add(child.make().apply(labelled)));
+        all.add(Services.http(labelled));
         all.add(set);
         all.add(set.getSpec().getVolumeClaimTemplates().getFirst());
         all.add(new PodBuilder()

@@ -100,6 +100,9 @@ class RevisionTest {
                 "secureSettings: [{secretName: keys}]",
                 "plugins: []",
                 "podUser: Image",
+                "clusterName: es",
+                "http: {service: {pools: [all]}}",
+                "secureSettings: [{secretName: keys, entries: [{key: a, path: b}]}]",
                 "config: {}",
             })
     void fieldsThatDoNotAffectPodsChangeNoRevision(String fields) {
@@ -291,6 +294,7 @@ class RevisionTest {
                 "name",
                 "replicas",
                 "storage",
+                "service",
                 "autoscaling");
         assertThat(Arrays.stream(spec.getRecordComponents())
                         .map(RecordComponent::getName)

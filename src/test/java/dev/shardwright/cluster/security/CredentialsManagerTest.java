@@ -336,6 +336,15 @@ class CredentialsManagerTest {
     }
 
     @Test
+    void theHttpCertificateHasTheNamesOfTheServiceOfAPool() {
+        String inNamespace = "es-all-pool." + cluster.getMetadata().getNamespace();
+        assertThat(new CertificateNames(Fixtures.clusterOfPool("service: {}"), new ClusterDomain("corp", true))
+                        .http()
+                        .dnsNames())
+                .contains("es-all-pool", inNamespace, inNamespace + ".svc", inNamespace + ".svc.corp");
+    }
+
+    @Test
     void theHttpCertificateHasTheNameOfTheServiceInBothDomains() {
         String service = "es-http." + cluster.getMetadata().getNamespace() + ".svc";
         assertThat(new CertificateNames(cluster, new ClusterDomain("corp", true))

@@ -56,6 +56,11 @@ public final class SimKubernetes implements KubernetesApi {
     }
 
     @Override
+    public <T extends HasMetadata> T patchSpec(T object, Map<String, String> fields) {
+        throw new AssertionError("no story has a field that needs this patch: " + fields);
+    }
+
+    @Override
     public <T extends HasMetadata> T patchMetadata(
             T object, Map<String, String> labels, Map<String, String> annotations) {
         String effect = "patch metadata of " + ApiFault.name(object);

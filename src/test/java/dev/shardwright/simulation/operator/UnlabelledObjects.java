@@ -36,6 +36,11 @@ final class UnlabelledObjects implements KubernetesApi {
     }
 
     @Override
+    public <T extends HasMetadata> T patchSpec(T object, Map<String, String> fields) {
+        return api.patchSpec(object, fields);
+    }
+
+    @Override
     public <T extends HasMetadata> T patchMetadata(
             T object, Map<String, String> labels, Map<String, String> annotations) {
         return api.patchMetadata(object, labels, annotations);
