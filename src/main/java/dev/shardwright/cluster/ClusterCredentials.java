@@ -60,7 +60,7 @@ record ClusterCredentials(
                         caches.own(Secret.class, cluster, Names.secureSettings(name)))
                 .keeping(AzureClients.in(seen.statefulSets()));
         Credentials credentials = manager.reconcile(
-                spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
+                spec.forCertificates(service -> caches.own(Service.class, cluster, service)),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
                 configMap -> configMaps.getOrDefault(configMap, Optional.empty()),
