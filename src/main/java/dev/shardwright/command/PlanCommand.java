@@ -7,16 +7,14 @@ import dev.shardwright.capacity.NodeMemory;
 import dev.shardwright.capacity.Period;
 import dev.shardwright.capacity.SearchData;
 import dev.shardwright.capacity.TimeBasedData;
-import java.io.PrintStream;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The command {@code plan}: calculates how many nodes, disks and shards some data needs. */
-public final class PlanCommand {
-    private static final int INVALID_INPUT = 2;
+final class PlanCommand {
     private static final int MOST_REPLICAS = 20;
     private static final int MOST_PRIMARIES_PER_NODE = 100;
 
@@ -42,14 +40,25 @@ public final class PlanCommand {
         this.options = options;
     }
 
-    /** Returns the exit code: 0, or 2 if the input is not valid. */
-    public static int run(List<String> arguments, PrintStream out, PrintStream err) {
-        try {
-            out.print(new PlanCommand(new PlanOptions(arguments)).output());
-            return 0;
-        } catch (InvalidInputException e) {
-            err.println("plan: " + e.getMessage().replaceAll("\\R", " "));
-            return INVALID_INPUT;
+    static CommandSpec spec(Terminal terminal) {
+        return new Invocation(terminal).spec;
+    }
+
+    /** The options come from {@link PlanOption}, so they are declared by calls and not by annotations. */
+    private static final class Invocation implements Runnable {
+        private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("plan");
+        private final Terminal terminal;
+
+        Invocation(Terminal terminal) {
+            this.terminal = terminal;
+            spec.usageMessage().description("Calculates how many nodes, disks and shards your data needs.");
+            PlanOptions.declare(spec);
+        }
+
+        @Override
+        public void run() {
+            terminal.out()
+                    .print(new PlanCommand(new PlanOptions(spec.commandLine().getParseResult())).output());
         }
     }
 

@@ -1,8 +1,7 @@
 package dev.shardwright.command;
 
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** The options of {@code plan}. */
 enum PlanOption {
@@ -43,13 +42,12 @@ enum PlanOption {
         this.description = description;
     }
 
-    /** The option with this name on the command line; empty if there is none. */
-    static Optional<PlanOption> find(String flag) {
-        return switch (flag) {
-            case "-o" -> Optional.of(Output);
-            case "-h" -> Optional.of(Help);
-            default ->
-                Arrays.stream(values()).filter(o -> o.flag().equals(flag)).findFirst();
+    /** For example {@code -o} and {@code --output}. */
+    List<String> names() {
+        return switch (this) {
+            case Output -> List.of("-o", flag());
+            case Help -> List.of("-h", flag());
+            default -> List.of(flag());
         };
     }
 
@@ -72,7 +70,7 @@ enum PlanOption {
     }
 
     String help() {
-        String usage = (this == Output ? "-o, " : this == Help ? "-h, " : "") + flag();
+        String usage = String.join(", ", names());
         return "  " + (hasValue() ? usage + " " + placeholder : usage) + " ".repeat(Math.max(1, 30 - length(usage)))
                 + description + "\n";
     }

@@ -1,53 +1,60 @@
 package dev.shardwright.command;
 
 import dev.shardwright.capacity.InvalidInputException;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 
 /** The options on a command line: {@code --daily 100GB}, {@code --daily=100GB}, {@code --daily 100 GB}. */
 final class PlanOptions {
     /** A dash and a digit begin a negative number, which is a value. */
     private static final Pattern OPTION = Pattern.compile("(?s)\\p{Pd}[^0-9].*");
 
-    /** Word processors replace two hyphens with such a dash. */
-    private static final Pattern LONG_DASH = Pattern.compile("(?s)[\\p{Pd}&&[^-]].*");
-
     private final Map<PlanOption, String> values = new EnumMap<>(PlanOption.class);
 
-    PlanOptions(List<String> arguments) {
-        int next = 0;
-        while (next < arguments.size()) {
-            String[] parts = arguments.get(next++).split("=", 2);
-            PlanOption option = PlanOption.find(parts[0]).orElseThrow(() -> unknown(parts[0]));
-            List<String> words = new ArrayList<>(List.of(parts).subList(1, parts.length));
-            while (next < arguments.size()
-                    && !OPTION.matcher(arguments.get(next)).matches()) {
-                words.add(arguments.get(next++));
-            }
-            String typed = String.join(" ", words);
-            String value = (option == PlanOption.Prices ? typed : InvisibleCharacter.withNormalSpaces(typed)).strip();
-            if (option.hasValue() == value.isEmpty()) {
-                throw new InvalidInputException(
-                        option.hasValue()
-                                ? option.flag() + " needs a value, for example " + option.example()
-                                : option.flag() + " has no value: remove " + value);
-            }
-            if (values.put(option, value) != null) {
-                throw new InvalidInputException(option.flag() + " is given twice");
-            }
+    /** Each option takes all words up to the next one, because a size can be two words. */
+    static void declare(CommandSpec command) {
+        command.parser().posixClusteredShortOptionsAllowed(false);
+        for (PlanOption option : PlanOption.values()) {
+            command.addOption(OptionSpec.builder(option.names().toArray(String[]::new))
+                    .arity("0..*")
+                    .type(String[].class)
+                    .build());
         }
     }
 
-    private static InvalidInputException unknown(String option) {
-        return new InvalidInputException(
-                LONG_DASH.matcher(option).matches()
-                        ? option + " begins with a long dash: type two hyphens, as in " + PlanOption.Daily.flag()
-                        : InvisibleCharacter.in(option).orElse("unknown option " + option + ": see plan --help"));
+    PlanOptions(ParseResult parsed) {
+        for (PlanOption option : PlanOption.values()) {
+            OptionSpec given = parsed.matchedOption(option.flag());
+            if (given == null) {
+                continue;
+            }
+            if (parsed.matchedOptions().stream().filter(given::equals).count() > 1) {
+                throw new InvalidInputException(option.flag() + " is given twice");
+            }
+            List<String> words = given.originalStringValues();
+            words.stream().filter(OPTION.asMatchPredicate()).findFirst().ifPresent(word -> {
+                throw new InvalidInputException(UnknownOption.problem(word, parsed.commandSpec()));
+            });
+            values.put(option, checked(option, String.join(" ", words)));
+        }
+    }
+
+    private static String checked(PlanOption option, String typed) {
+        String value = (option == PlanOption.Prices ? typed : InvisibleCharacter.withNormalSpaces(typed)).strip();
+        if (option.hasValue() == value.isEmpty()) {
+            throw new InvalidInputException(
+                    option.hasValue()
+                            ? option.flag() + " needs a value, for example " + option.example()
+                            : option.flag() + " has no value: remove " + value);
+        }
+        return value;
     }
 
     boolean has(PlanOption option) {

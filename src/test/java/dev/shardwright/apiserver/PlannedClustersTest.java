@@ -1,15 +1,11 @@
 package dev.shardwright.apiserver;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.command.PlanCommand;
-import java.io.ByteArrayOutputStream;
+import dev.shardwright.command.CommandRun;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,10 +20,8 @@ class PlannedClustersTest {
             --search-size 10GB --shard-size 25GB --node-memory 2.5GiB --node-disk 100Gi  | 3 100Gi 2560Mi 1280Mi
             """)
     void isAccepted(String arguments, String expected, @TempDir Path folder) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PlanCommand.run(
-                List.of((arguments + " -o yaml").split(" +", -1)), new PrintStream(out, true, UTF_8), System.err);
-        Path manifest = Files.writeString(folder.resolve("planned.yaml"), out.toString(UTF_8));
+        CommandRun plan = CommandRun.of(("plan " + arguments + " -o yaml").split(" +", -1));
+        Path manifest = Files.writeString(folder.resolve("planned.yaml"), plan.output());
         ApiServer server = ApiServer.shared();
         String namespace = server.newNamespace();
 

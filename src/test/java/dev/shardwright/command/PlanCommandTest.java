@@ -1,13 +1,10 @@
 package dev.shardwright.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -25,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanCommandTest {
     private static final String LOGS = "--daily 100GB --retention 30d --node-disk 2TB";
-
-    private record Result(int exitCode, String output, String errors) {}
 
     @Test
     @DisplayName("daily analytics: 100 GB a day for 30 days")
@@ -169,7 +164,7 @@ class PlanCommandTest {
             --search-size 500GB --shard-size 25GB                  | --node-memory is missing
             """)
     void badInputGetsOneClearLine(String arguments, String message) {
-        Result result = run(arguments);
+        CommandRun result = run(arguments);
 
         assertThat(result.errors())
                 .startsWith("plan: ")
@@ -248,7 +243,7 @@ class PlanCommandTest {
     void badPricesGetOneClearLine(String content, String message, @TempDir Path folder) throws IOException {
         Path prices = Files.writeString(folder.resolve("prices.yaml"), content);
 
-        Result result = run(LOGS + " --prices " + prices);
+        CommandRun result = run(LOGS + " --prices " + prices);
 
         assertThat(result.errors())
                 .startsWith("plan: --prices: ")
@@ -298,17 +293,13 @@ class PlanCommandTest {
     }
 
     private static String plan(String arguments) {
-        Result result = run(arguments);
+        CommandRun result = run(arguments);
         assertThat(result.errors()).isEmpty();
         assertThat(result.exitCode()).isZero();
         return result.output();
     }
 
-    private static Result run(String arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        List<String> words = arguments.isEmpty() ? List.of() : List.of(arguments.split(" +", -1));
-        int exitCode = PlanCommand.run(words, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
-        return new Result(exitCode, out.toString(UTF_8), err.toString(UTF_8));
+    private static CommandRun run(String arguments) {
+        return CommandRun.of(("plan " + arguments).strip().split(" +", -1));
     }
 }

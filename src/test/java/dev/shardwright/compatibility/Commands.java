@@ -1,14 +1,10 @@
 package dev.shardwright.compatibility;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.shardwright.apiserver.BuiltPlugin;
-import dev.shardwright.command.PlanCommand;
+import dev.shardwright.command.CommandRun;
 import dev.shardwright.operator.Main;
 import dev.shardwright.scripts.ScriptRunner;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,12 +25,7 @@ final class Commands {
         for (String command : find("'(\\w+) --help'", jar("no-such-command").output())) {
             if (jar(command, "--help").code() == 0) {
                 names.add("commands of the jar", command);
-            }
-        }
-        for (String flag : find(FLAG, plan("--help"))) {
-            // The answer to an unknown flag has the same words for every flag.
-            if (!plan(flag).equals(plan("--no-such-flag").replace("--no-such-flag", flag))) {
-                names.add("flags of plan", flag);
+                addFlags(command, names);
             }
         }
 
@@ -66,12 +57,20 @@ final class Commands {
         return runner.run(line.toArray(String[]::new));
     }
 
-    private static String plan(String flag) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        try (PrintStream both = new PrintStream(output, true, UTF_8)) {
-            PlanCommand.run(List.of(flag), both, both);
+    private static void addFlags(String command, Inventory names) {
+        for (String flag : find(FLAG, answer(command, "--help"))) {
+            // The answer to an unknown flag has the same words for every flag. The second one keeps the command from
+            // running.
+            String unknown = answer(command, "--no-such-flag", "--other-flag").replace("--no-such-flag", flag);
+            if (!answer(command, flag, "--other-flag").equals(unknown)) {
+                names.add("flags of " + command, flag);
+            }
         }
-        return output.toString(UTF_8);
+    }
+
+    private static String answer(String... arguments) {
+        CommandRun run = CommandRun.of(arguments);
+        return run.output() + run.errors();
     }
 
     private static List<String> find(String regex, String text) {

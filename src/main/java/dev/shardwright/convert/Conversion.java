@@ -1,0 +1,15 @@
+package dev.shardwright.convert;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/**
+ * The result of {@link Converter#convert}.
+ *
+ * @param resources ElasticClusters and Kibanas, in the order of their sources
+ * @param warnings one for each field that the resources do not express
+ * @param pools where each pool of each ElasticCluster comes from
+ * @param leftOut the documents that were neither converted nor read
+ */
+public record Conversion(
+        List<ObjectNode> resources, List<Warning> warnings, List<PoolSource> pools, List<SourceObject> leftOut) {}
