@@ -196,6 +196,11 @@ public enum ConditionReason implements Reason {
             "all nodes are in the cluster, and its health is green or yellow",
             "if it is yellow, the message says how many replicas are missing"),
     NotFormed(Ready, "False", "the cluster has not formed yet", "see `Bootstrapped`"),
+    TakingOver(
+            Ready,
+            "False",
+            "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
+            "the message says how many have moved, and what happens next. See [takeover](bootstrap.md#takeover)"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     StateNotRecovered(
             Ready,
@@ -289,6 +294,12 @@ public enum ConditionReason implements Reason {
             "False",
             "a certificate authority in `<cluster>-ca` has expired: no certificate can be renewed",
             "delete the Secrets that the message names: the operator creates new ones"),
+    TrustedAuthorityUnusable(
+            CredentialsValid,
+            "False",
+            "a ConfigMap or Secret of `transport.trustedCAs` or `http.tls.clientCAs` is missing or not valid. Nodes keep"
+                    + " trusting its last valid content",
+            "correct it or remove the entry: the message says what is wrong"),
     HttpCertificateMissing(
             CredentialsValid,
             "False",

@@ -61,6 +61,11 @@ public final class Names {
         return cluster + "-bootstrap";
     }
 
+    /** The ConfigMap with the addresses of the old owner's master nodes. */
+    public static String seedHosts(String cluster) {
+        return cluster + "-seed-hosts";
+    }
+
     /** The ConfigMap with the zone of each Kubernetes node, for clusters with a zone key. */
     public static String zones(String cluster) {
         return cluster + "-zones";
@@ -89,6 +94,16 @@ public final class Names {
     /** The Secret with the certificate and key for the transport port. */
     public static String transportCertificates(String cluster) {
         return cluster + "-transport-certs";
+    }
+
+    /** The Secret with only the cluster's own authorities of the transport port (ca.crt), for other clusters. */
+    public static String transportAuthority(String cluster) {
+        return cluster + "-transport-authority";
+    }
+
+    /** The Secret with the certificate and key for clients of the HTTP port. */
+    public static String clientCertificate(String cluster) {
+        return cluster + "-client-certificate";
     }
 
     /** The Secret with the password of the user elastic. */
