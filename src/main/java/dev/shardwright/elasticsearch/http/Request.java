@@ -88,6 +88,11 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         return send("PUT", path, Optional.of(json.toString()), StrictJson.of(Acknowledged.class), Acknowledged::done);
     }
 
+    /** A deletion whose answer confirms nothing in some versions. */
+    public static Request<Done> deleteUnconfirmed(String path) {
+        return of(node -> node.send("DELETE", path, Optional.empty(), body -> new Done()));
+    }
+
     private record Acknowledged(boolean acknowledged) {
         Done done() {
             require(acknowledged, "not every node has acknowledged the change");

@@ -1,0 +1,115 @@
+package dev.shardwright.takeover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.convert.Conversion;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.takeover.TakeoverApi;
+import dev.shardwright.takeover.access.KubernetesFailure;
+import dev.shardwright.takeover.access.Login;
+import dev.shardwright.takeover.access.Observer;
+import dev.shardwright.takeover.access.Time;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.plan.Outline;
+import dev.shardwright.takeover.plan.Preparation;
+import dev.shardwright.takeover.plan.TakeoverRecord;
+import dev.shardwright.takeover.preflight.Choices;
+import dev.shardwright.takeover.preflight.Findings;
+import dev.shardwright.takeover.preflight.Preflight;
+import dev.shardwright.takeover.preflight.Survey;
+import dev.shardwright.takeover.source.NodeSet;
+import dev.shardwright.takeover.source.Source;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+/** Checks a source, and stores what a takeover needs. The record is written last: with it, the takeover has begun. */
+record Beginning(Observer observer, Time time, TakeoverRequest request, Function<List<JsonNode>, Conversion> converter, Output output) {
+
+    /** Empty if the takeover has begun. */
+    Optional<Ending> of(Source source, Namespace namespace) {
+        Preflight preflight = Preflight.of(survey(source, namespace));
+        if (request.mode() == TakeoverRequest.Mode.PRINT_RESOURCE && preflight.record().isPresent()) {
+            output.resource(preflight.record().get());
+            return Optional.of(Ending.DONE);
+        }
+        Findings findings = preflight.findings();
+        Rights.missingForWriting(observer.kubernetes()).forEach(findings::obstacle);
+        if (observer.kubernetes().hasOperator().equals(Optional.of(false))) {
+            findings.obstacle("The operator does not run: no replica holds the Lease shardwright-operator. Install it first.");
+        }
+        preflight.record().ifPresent(record -> validate(record, findings));
+
+        output.line("Source: " + source + ", " + source.sets().stream().mapToInt(NodeSet::replicas).sum() + " nodes in namespace " + namespace.name());
+        output.list("Notes", findings.notes());
+        output.list("Changes", findings.changes());
+        if (request.mode() == TakeoverRequest.Mode.DRY_RUN) {
+            preflight.record().ifPresent(record -> output.list("Steps", Stream.of(
+                            preflight.copies().stream().map(copy -> "Create " + copy).toList(),
+                            List.of("Record the takeover in ConfigMap " + TakeoverRecord.name(record.cluster())),
+                            Outline.steps(record))
+                    .flatMap(List::stream).toList()));
+        }
+        if (!findings.obstacles().isEmpty()) {
+            return Optional.of(output.refuse(findings.obstacles()));
+        }
+        if (request.mode() != TakeoverRequest.Mode.RUN) {
+            output.line("There are no obstacles. Nothing was changed.");
+            return Optional.of(Ending.DONE);
+        }
+        store(preflight, namespace);
+        return Optional.empty();
+    }
+
+    private Survey survey(Source source, Namespace namespace) {
+        Choices choices = request.choices();
+        Optional<String> password = choices.password(source.front(namespace));
+        Map<String, Login> pods = new LinkedHashMap<>();
+        source.sets().forEach(set -> set.podNames().forEach(pod -> pods.put(pod, Login.ofOld(set, password, choices.httpTrust()))));
+        Observer.Contact contact = observer.contact(namespace, pods);
+        return new Survey(
+                source,
+                namespace,
+                choices,
+                converter.apply(Survey.documents(source, namespace)),
+                contact.reply(),
+                ask(contact, TakeoverApi::inventory),
+                ask(contact, TakeoverApi::reservedUsers),
+                choices.withoutSnapshot() ? Reply.answer(Optional.empty()) : ask(contact, TakeoverApi::newestSnapshot),
+                time.now());
+    }
+
+    private static <T> Reply<T> ask(Observer.Contact contact, Function<TakeoverApi, Reply<T>> question) {
+        return contact.reply().then(any -> question.apply(contact.api().orElseThrow()));
+    }
+
+    private void validate(TakeoverRecord record, Findings findings) {
+        try {
+            observer.kubernetes().tryCreate(Preparation.withoutNodes(record));
+            observer.kubernetes().tryCreate(new KubeObject(Kind.CLUSTER, record.resource()));
+        } catch (KubernetesFailure e) {
+            if (e.isNotFound()) {
+                findings.obstacle("The kind ElasticCluster is not installed. Install the operator first.");
+            } else if (!e.isOutdated()) { // that it exists is already reported
+                findings.obstacle("The API server refuses the ElasticCluster: " + e.getMessage() + ". Correct the output of --print-resource, and name it with --file.");
+            }
+        }
+    }
+
+    private void store(Preflight preflight, Namespace namespace) {
+        for (KubeObject copy : preflight.copies()) {
+            Optional<KubeObject> earlier = namespace.get(copy.kind(), copy.name());
+            if (earlier.filter(existing -> existing.at("/data").equals(copy.at("/data"))).isEmpty()) {
+                observer.kubernetes().write(earlier.map(existing -> existing.with(json -> json.set("data", copy.at("/data")))).orElse(copy));
+                output.progress("Create " + copy);
+            }
+        }
+        TakeoverRecord record = preflight.record().orElseThrow();
+        KubeObject stored = record.storedIn(KubeObject.of(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster()), Map.of(TakeoverRecord.LABEL, record.cluster())));
+        observer.kubernetes().write(stored);
+        output.progress("Record the takeover in " + stored);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.shardwright.takeover;
+
+import java.time.temporal.ChronoUnit;
+import dev.shardwright.takeover.access.Time;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.plan.TakeoverRecord;
+import java.io.PrintStream;
+import java.util.List;
+/** What the command prints. Failures go to the second stream. */
+record Output(PrintStream out, PrintStream err, Time time) {
+    void line(String text) {
+        out.println(text);
+    }
+
+    void progress(String text) {
+        out.println(time.now().truncatedTo(ChronoUnit.SECONDS) + " " + text);
+    }
+
+    void list(String title, List<String> items) {
+        list(out, title, items);
+    }
+
+    void resource(TakeoverRecord record) {
+        out.print(Json.yaml(record.resource()));
+    }
+
+    Ending refuse(List<String> obstacles) {
+        list(err, "Obstacles", obstacles);
+        err.println("Nothing was changed.");
+        return Ending.REFUSED;
+    }
+
+    Ending stop(String cause) {
+        err.println("Stopped: " + cause);
+        err.println("Run takeover again to move the nodes to the operator, or with --rollback to move them back.");
+        return Ending.STOPPED;
+    }
+
+    private static void list(PrintStream stream, String title, List<String> items) {
+        if (!items.isEmpty()) {
+            stream.println(title + ":");
+            items.forEach(item -> stream.println("- " + item));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.shardwright.takeover;
+
+import dev.shardwright.capacity.InvalidInputException;
+import dev.shardwright.convert.Converter;
+import dev.shardwright.takeover.access.ClientKubernetes;
+import dev.shardwright.takeover.access.Observer;
+import dev.shardwright.takeover.access.PortForwards;
+import dev.shardwright.takeover.access.Time;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+/** Runs a takeover in the Kubernetes cluster of the user's kubeconfig. */
+public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
+    /** The libraries warn about each port-forward that ends with its pod. Without a reference, the level is lost. */
+    private static final List<Logger> LIBRARIES = Stream.of("io.fabric8", "io.vertx", "io.netty").map(Logger::getLogger).toList();
+
+    public Ending run(TakeoverRequest request, PrintStream out, PrintStream err) throws InterruptedException {
+        LIBRARIES.forEach(logger -> logger.setLevel(Level.OFF));
+        try (KubernetesClient client = connect()) {
+            String name = namespace.or(() -> Optional.ofNullable(client.getNamespace())).orElse("default");
+            try (PortForwards forwards = new PortForwards(client, name)) {
+                Observer observer = new Observer(new ClientKubernetes(client, name), forwards);
+                return new Takeover(observer, Time.REAL, request, Converter::convert, out, err).run();
+            }
+        }
+    }
+
+    /** The library would use another context or cluster if the given one does not exist. */
+    private KubernetesClient connect() {
+        Config config;
+        try {
+            config = kubeconfig.isPresent()
+                    ? Config.fromKubeconfig(context.orElse(null), kubeconfig.get().toFile())
+                    : Config.autoConfigure(context.orElse(null));
+        } catch (RuntimeException e) {
+            throw new InvalidInputException("the kubeconfig " + kubeconfig.map(file -> file + " ").orElse("") + "cannot be read: check it with kubectl config view");
+        }
+        Optional<String> used = Optional.ofNullable(config.getCurrentContext()).map(current -> current.getName());
+        if (context.isPresent() && !context.equals(used)) {
+            throw new InvalidInputException("--context: the kubeconfig has no context " + context.get());
+        }
+        if (used.isEmpty() && (kubeconfig.isPresent() || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
+            throw new InvalidInputException("no kubeconfig has a current context: use --kubeconfig or --context");
+        }
+        config.setRequestRetryBackoffLimit(2);
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+}

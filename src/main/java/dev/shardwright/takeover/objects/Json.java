@@ -1,0 +1,64 @@
+package dev.shardwright.takeover.objects;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+/** Converts between JSON, YAML and Java values. */
+public final class Json {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final YAMLMapper YAML = YAMLMapper.builder().disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).build();
+
+    private Json() {}
+
+    public static JsonNode of(Object value) {
+        return JSON.valueToTree(value);
+    }
+
+    /** Empty if the text is not valid for this type. */
+    public static <T> Optional<T> read(String json, Class<T> type) {
+        try {
+            return Optional.ofNullable(JSON.readValue(json, type));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty unless the text is a YAML map. */
+    public static Optional<ObjectNode> readYaml(String yaml) {
+        try {
+            return YAML.readTree(yaml) instanceof ObjectNode map ? Optional.of(map) : Optional.empty();
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    public static String yaml(JsonNode value) {
+        try {
+            return YAML.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static Map<String, String> texts(JsonNode map) {
+        Map<String, String> texts = new TreeMap<>();
+        map.forEachEntry((key, value) -> texts.put(key, value.asText()));
+        return texts;
+    }
+
+    /** The entry of a list in which a field has this value; a missing node if there is none. */
+    public static JsonNode entry(JsonNode list, String field, String value) {
+        return list.valueStream()
+                .filter(entry -> entry.path(field).asText().equals(value))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+}

@@ -1,0 +1,131 @@
+package dev.shardwright.takeover.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.takeover.objects.DataKey;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.source.SourceKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.soabase.recordbuilder.core.RecordBuilder;
+
+/**
+ * What a takeover cannot observe again after it has begun. It is stored in a ConfigMap and has no secrets.
+ *
+ * @param to where the nodes move
+ * @param resource the ElasticCluster as it is after the takeover
+ * @param health the health at the start, which the cluster must reach again
+ * @param nodes in the order in which they move to the operator
+ * @param trust the files of the old nodes that get the operator's authority for transport
+ * @param podLabels labels that all old pods have
+ */
+@RecordBuilder
+public record TakeoverRecord(
+        Phase phase,
+        Side to,
+        boolean fullStop,
+        boolean gitOpsSuspended,
+        SourceKind sourceKind,
+        String sourceName,
+        String clusterUuid,
+        ClusterHealth.Status health,
+        ObjectNode resource,
+        List<Node> nodes,
+        List<Address> addresses,
+        List<TrustFile> trust,
+        List<String> seedHosts,
+        Map<String, String> podLabels) {
+    /** On the objects that the command creates: the name of the ElasticCluster. */
+    public static final String LABEL = Names.GROUP + "/takeover";
+
+    private static final String KEY = "takeover.json";
+
+    /** The direction can change only while nodes move. */
+    public enum Phase {
+        MOVING,
+        CLEANING_UP,
+        FINISHED
+    }
+
+    /** The names of a node on one side. */
+    public record Place(String statefulSet, int ordinal, String claim) {
+        public String pod() {
+            return statefulSet + "-" + ordinal;
+        }
+    }
+
+    /**
+     * A node. A StatefulSet stops its last pod first and starts its first pod first, so the ordinals are reversed.
+     *
+     * @param volume empty for a node without a volume, which has neither data nor a vote, and gets a new ID
+     */
+    public record Node(String id, String pool, boolean master, boolean data, String volume, Place before, Place after) {
+        public Place on(Side side) {
+            return side == Side.OLD ? before : after;
+        }
+
+        public boolean keepsVolume() {
+            return !volume.isEmpty();
+        }
+    }
+
+    /**
+     * A Service of the old nodes.
+     *
+     * @param namesPods whether old pods publish their names in this Service, and cannot start without them
+     * @param before its selector and its target ports
+     * @param after the same for the operator's pods
+     */
+    public record Address(String service, List<String> pools, boolean namesPods, Route before, Route after) {}
+
+    /** @param targetPorts by the number of the Service's port */
+    public record Route(Map<String, String> selector, Map<String, JsonNode> targetPorts) {}
+
+    /** @param original its authorities before the takeover */
+    public record TrustFile(DataKey key, String original) {}
+
+    public String cluster() {
+        return resource.at("/metadata/name").asText();
+    }
+
+    public List<Node> nodesOf(String pool) {
+        return nodes.stream().filter(node -> node.pool().equals(pool)).toList();
+    }
+
+    public TakeoverRecord in(Phase next) {
+        return TakeoverRecordBuilder.builder(this).phase(next).build();
+    }
+
+    /** The name of its ConfigMap. */
+    public static String name(String cluster) {
+        return cluster + "-takeover";
+    }
+
+    /** The name of the Secret with the old authorities for transport, which exists until the end. */
+    public static String oldAuthorities(String cluster) {
+        return cluster + "-takeover-ca";
+    }
+
+    /** The name of the Secret with the users and roles that the old owner has defined. */
+    public static String keptUsers(String cluster) {
+        return cluster + "-kept-users";
+    }
+
+    public static boolean isStoredIn(KubeObject configMap) {
+        return configMap.labels().containsKey(LABEL) && configMap.data(KEY).isPresent();
+    }
+
+    /** Empty if it cannot be read. */
+    public static Optional<TakeoverRecord> read(KubeObject configMap) {
+        return configMap.data(KEY).flatMap(text -> Json.read(text, TakeoverRecord.class))
+                .filter(record -> record.phase() != null && record.resource() != null && record.nodes() != null);
+    }
+
+    public KubeObject storedIn(KubeObject configMap) {
+        return configMap.withData(KEY, Json.of(this).toString());
+    }
+}

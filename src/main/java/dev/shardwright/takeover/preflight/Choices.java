@@ -1,0 +1,32 @@
+package dev.shardwright.takeover.preflight;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.takeover.objects.DataKey;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.source.NodeSet;
+import java.util.Optional;
+import io.soabase.recordbuilder.core.RecordBuilder;
+
+/**
+ * What the user has decided about a takeover.
+ *
+ * @param resource a reviewed ElasticCluster, instead of the converted one
+ * @param passwordSecret a Secret with the password of elastic, instead of that of the old owner
+ * @param httpTrust certificates in PEM format with which the old nodes are verified
+ */
+@RecordBuilder
+public record Choices(
+        boolean fullStop,
+        boolean withoutSnapshot,
+        boolean acceptChanges,
+        boolean gitOpsSuspended,
+        Optional<ObjectNode> resource,
+        Optional<String> passwordSecret,
+        Optional<String> httpTrust) {
+
+    public Optional<String> password(NodeSet set) {
+        return passwordSecret.isPresent()
+                ? new DataKey(Kind.SECRET, passwordSecret.get(), "password").text(set.namespace())
+                : set.security().password();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.shardwright.takeover.preflight;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.source.NodeSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+/**
+ * The ElasticCluster for a source.
+ *
+ * @param pools the old StatefulSet of each pool that has nodes
+ */
+record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
+    /** For a pool whose StatefulSet would have the name of an old one, which must stay for the way back. */
+    private static final String SUFFIX = "-pool";
+
+    static Optional<Draft> of(Survey survey, Findings findings) {
+        Optional<ObjectNode> given = survey.choices().resource();
+        Optional<ObjectNode> found = given.or(() -> survey.conversion().resources().stream()
+                .filter(resource -> resource.path("kind").asText().equals(Kind.CLUSTER.toString()))
+                .findFirst());
+        if (given.isEmpty()) {
+            survey.conversion().warnings().forEach(warning -> findings.change(warning.toString()));
+        }
+        if (found.isEmpty()) {
+            findings.obstacle("No ElasticCluster can be derived from " + survey.source() + ". Write one, and name it with --file.");
+            return Optional.empty();
+        }
+        ObjectNode resource = found.get().deepCopy();
+        resource.remove("status");
+        resource.withObject("/metadata").retain("name", "labels", "annotations").put("namespace", survey.namespace().name());
+        survey.facts().asOptional().map(facts -> facts.view().clusterName())
+                .filter(name -> !name.equals(resource.at("/metadata/name").asText()))
+                .ifPresent(name -> resource.withObject("/spec").putIfAbsent("clusterName", Json.of(name)));
+
+        Draft draft = new Draft(resource, new LinkedHashMap<>());
+        for (NodeSet set : survey.source().sets()) {
+            draft.poolOf(set, survey).ifPresentOrElse(
+                    pool -> draft.pools().put(given.isPresent() ? name(pool) : draft.fit((ObjectNode) pool, set, survey), set),
+                    () -> findings.obstacle("spec.nodePools has no pool for " + set + ". Name it as --print-resource does."));
+        }
+        return Optional.of(draft);
+    }
+
+    String name() {
+        return resource.at("/metadata/name").asText();
+    }
+
+    private Optional<JsonNode> poolOf(NodeSet set, Survey survey) {
+        List<JsonNode> all = resource.at("/spec/nodePools").valueStream().filter(JsonNode::isObject).toList();
+        List<String> names = survey.conversion().pools().stream()
+                .filter(pool -> pool.statefulSet().equals(set.name()))
+                .flatMap(pool -> Stream.of(pool.pool(), pool.pool() + SUFFIX))
+                .toList();
+        Supplier<Stream<JsonNode>> free = () -> all.stream().filter(pool -> !pools.containsKey(name(pool)));
+        return free.get().filter(pool -> names.contains(name(pool))).findFirst()
+                .or(() -> free.get().filter(pool -> set.name().endsWith("-" + name(pool)) || all.size() == 1).findFirst());
+    }
+
+    /** Adapts a converted pool to what exists now, and returns its name. */
+    private String fit(ObjectNode pool, NodeSet set, Survey survey) {
+        if (survey.namespace().get(Kind.STATEFUL_SET, Names.statefulSet(name(), name(pool))).isPresent()) {
+            pool.put("name", name(pool) + SUFFIX);
+        }
+        for (KubeObject claim : survey.claims(set)) {
+            String size = claim.text("/spec/resources/requests/storage");
+            if (Quantities.isMore(size, pool.at("/storage/size").asText())) {
+                pool.withObject("/storage").put("size", size);
+            }
+        }
+        return name(pool);
+    }
+
+    private static String name(JsonNode pool) {
+        return pool.path("name").asText();
+    }
+}

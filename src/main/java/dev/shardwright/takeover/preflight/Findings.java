@@ -1,0 +1,37 @@
+package dev.shardwright.takeover.preflight;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+/** The results of the checks before a takeover. Each text says what is the case, and what to do. */
+public final class Findings {
+    private final Set<String> obstacles = new LinkedHashSet<>();
+    private final Set<String> changes = new LinkedHashSet<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+
+    /** The takeover does not begin. */
+    public void obstacle(String text) {
+        obstacles.add(text);
+    }
+
+    /** Something is different afterwards, and the user must accept that. */
+    void change(String text) {
+        changes.add(text);
+    }
+
+    void note(String text) {
+        notes.add(text);
+    }
+
+    public List<String> obstacles() {
+        return List.copyOf(obstacles);
+    }
+
+    public List<String> changes() {
+        return List.copyOf(changes);
+    }
+
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+}

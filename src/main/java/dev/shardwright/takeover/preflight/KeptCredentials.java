@@ -1,0 +1,228 @@
+package dev.shardwright.takeover.preflight;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.certificates.CertificateInfo;
+import dev.shardwright.certificates.SuppliedCertificate;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.plan.RealmFiles;
+import dev.shardwright.takeover.plan.TakeoverRecord;
+import dev.shardwright.takeover.source.NodeSecurity;
+import dev.shardwright.takeover.source.SourceKind;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+/**
+ * Copies what clients rely on, and what would be deleted with the old owner: the password of elastic, the certificate
+ * for HTTP, users and roles, and the old owner's Secrets and ConfigMaps that the ElasticCluster names.
+ */
+final class KeptCredentials {
+    /** The operator turns off the reserved realm, so its users become file users with the same hash. */
+    private static final Map<String, List<String>> ROLES_OF_RESERVED_USERS = Map.of(
+            "kibana", List.of("kibana_system"),
+            "kibana_system", List.of("kibana_system"),
+            "logstash_system", List.of("logstash_system"),
+            "beats_system", List.of("beats_system"),
+            "apm_system", List.of("apm_system"),
+            "remote_monitoring_user", List.of("remote_monitoring_collector", "remote_monitoring_agent"));
+
+    private static final Map<String, Kind> REFERENCES = Map.of(
+            "secret", Kind.SECRET, "secretRef", Kind.SECRET, "secretKeyRef", Kind.SECRET,
+            "configMap", Kind.CONFIG_MAP, "configMapRef", Kind.CONFIG_MAP, "configMapKeyRef", Kind.CONFIG_MAP);
+
+    private final Survey survey;
+    private final ObjectNode spec;
+    private final String cluster;
+    private final Findings findings;
+    private final NodeSecurity security;
+    private final Map<String, KubeObject> copies = new LinkedHashMap<>();
+
+    KeptCredentials(Survey survey, ObjectNode resource, Findings findings) {
+        this.survey = survey;
+        this.spec = resource.withObject("/spec");
+        this.cluster = resource.at("/metadata/name").asText();
+        this.findings = findings;
+        this.security = survey.front().security();
+    }
+
+    /** Lets the resource name the copies, and returns them. */
+    List<KubeObject> addToResource() {
+        if (security.isEnabled()) {
+            password();
+            certificate();
+            users();
+        } else {
+            findings.change("Security is off now, and on afterwards. Clients need a user, for example elastic with the password in Secret "
+                    + spec.at("/auth/elasticUser/secretName").asText(Names.elasticUser(cluster))
+                    + (spec.at("/http/tls/disabled").asBoolean() ? "." : ", and https with ca.crt of Secret " + Names.httpCertificates(cluster) + "."));
+            addServiceNames();
+        }
+        copyReferenced(spec, "");
+        if (survey.isRolling()) {
+            add(secret(TakeoverRecord.oldAuthorities(cluster)).withData("ca.crt", TransportChecks.oldAuthorities(survey)));
+        }
+        return List.copyOf(copies.values());
+    }
+
+    private void password() {
+        survey.choices().password(survey.front()).map(text -> text.replaceFirst("[\r\n]+$", "")).ifPresent(password -> {
+            boolean named = own(spec.at("/auth/elasticUser")).flatMap(secret -> secret.data("password")).filter(password::equals).isPresent();
+            if (!named) {
+                spec.withObject("/auth/elasticUser").put("secretName", add(secret(cluster + "-kept-elastic").withData("password", password)));
+            }
+        });
+    }
+
+    private void certificate() {
+        Optional<String> certificate = security.httpCertificate().filter(any -> security.httpKey().isPresent());
+        Optional<KubeObject> own = own(spec.at("/http/tls"));
+        if (!security.hasHttpTls()) {
+            spec.withObject("/http").putObject("tls").put("disabled", true);
+        } else if (spec.at("/http/tls/disabled").asBoolean()) {
+            findings.obstacle("spec.http.tls.disabled: clients use https now. Remove the field, and set it after the takeover.");
+        } else if (own.isPresent()) {
+            if (!own.get().data("tls.crt").equals(certificate)) {
+                findings.change("The new nodes have the certificate in " + own.get() + ". Check that all clients trust it.");
+            }
+        } else if (certificate.isEmpty()) {
+            spec.withObject("/http/tls").remove("secretName");
+            addServiceNames();
+            findings.change("The certificate for HTTP is not in PEM format, so the new nodes get one from the operator. Let clients trust ca.crt of Secret "
+                    + Names.httpCertificates(cluster) + ", or put the old one into a Secret and name it in spec.http.tls.secretName.");
+        } else {
+            keepCertificate(certificate.get());
+        }
+    }
+
+    private void keepCertificate(String certificate) {
+        KubeObject copy = secret(cluster + "-kept-http-certs").withData("tls.crt", certificate).withData("tls.key", security.httpKey().orElseThrow());
+        String name = add(security.httpAuthority().map(authority -> copy.withData("ca.crt", authority)).orElse(copy));
+        spec.withObject("/http/tls").put("secretName", name).remove("subjectAltNames");
+        SuppliedCertificate.of(Optional.of(certificate), security.httpKey(), security.httpAuthority()).problem(survey.now())
+                .ifPresent(defect -> findings.obstacle("The certificate for HTTP of " + survey.front() + " cannot be kept: " + defect.message()
+                        + ". Renew it, or name another one in spec.http.tls.secretName."));
+        CertificateInfo.parse(certificate).ifPresent(info -> findings.note("Clients get the same certificate, from Secret " + name
+                + ". Nobody renews it, and it ends on " + info.notAfter() + ". Replace it before."));
+    }
+
+    private void addServiceNames() {
+        if (spec.at("/http/tls/disabled").asBoolean() || spec.at("/http/tls/secretName").isTextual()) {
+            return;
+        }
+        Set<String> names = new LinkedHashSet<>(spec.at("/http/tls/subjectAltNames").valueStream().map(JsonNode::asText).toList());
+        for (KubeObject service : survey.source().services(survey.namespace())) {
+            String inNamespace = service.name() + "." + survey.namespace().name();
+            names.addAll(List.of(service.name(), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
+        }
+        spec.withObject("/http/tls").set("subjectAltNames", Json.of(names));
+    }
+
+    private void users() {
+        StringBuilder users = new StringBuilder(security.realmFile(RealmFiles.USERS)).append('\n');
+        StringBuilder members = new StringBuilder(security.realmFile(RealmFiles.USERS_ROLES)).append('\n');
+        Set<String> fileUsers = RealmFiles.entries(users.toString()).keySet();
+        if (survey.reservedUsers() instanceof Reply.Failure<?> failure && survey.facts().asOptional().isPresent()) {
+            findings.change("Built-in users such as kibana_system can no longer log in, because their passwords cannot be read: "
+                    + failure.message() + " Add them to spec.auth.users.");
+        }
+        survey.reservedUsers().asOptional().orElse(Map.of()).forEach((name, hash) -> {
+            // ECK has turned off the reserved realm, too: these passwords do not work there.
+            if (survey.source().kind() != SourceKind.ECK && ROLES_OF_RESERVED_USERS.containsKey(name) && !fileUsers.contains(name)) {
+                users.append(name).append(':').append(hash).append('\n');
+                ROLES_OF_RESERVED_USERS.get(name).forEach(role -> members.append(role).append(':').append(name).append('\n'));
+                findings.note("The built-in user " + name + " keeps its password, as a user of the file realm.");
+            }
+        });
+        if (!security.realmFile("service_tokens").isBlank()) {
+            findings.change("The service tokens in files stop working, for example those of ECK's Kibana and Fleet Server."
+                    + " Convert Kibana, or create tokens with the API first.");
+        }
+        keepUsers(secret(TakeoverRecord.keptUsers(cluster))
+                .withData(RealmFiles.USERS, users.toString())
+                .withData(RealmFiles.USERS_ROLES, members.toString())
+                .withData(RealmFiles.ROLES, security.realmFile(RealmFiles.ROLES)));
+    }
+
+    /** Leaves out what the resource defines itself. The hook of an old pod of ECK logs in until the last pod has stopped. */
+    private void keepUsers(KubeObject all) {
+        String name = all.name();
+        Set<String> users = new HashSet<>(Set.of("elastic"));
+        named("users", name).forEach(secret -> secret.data("username").map(String::strip).ifPresent(users::add));
+        named("userFiles", name).forEach(secret -> users.addAll(RealmFiles.entries(secret.data(RealmFiles.USERS).orElse("")).keySet()));
+        Set<String> roles = new HashSet<>();
+        named("roles", name).forEach(secret -> secret.data(RealmFiles.ROLES).flatMap(Json::readYaml).ifPresent(file -> file.fieldNames().forEachRemaining(roles::add)));
+        KubeObject kept = RealmFiles.without(
+                all, user -> users.contains(user) || (RealmFiles.isInternal(user) && !user.endsWith("-pre-stop")), roles::contains);
+        Map<String, Boolean> uses = Map.of(
+                "userFiles", !kept.data(RealmFiles.USERS).orElse("").isEmpty(),
+                "roles", kept.data(RealmFiles.ROLES).flatMap(Json::readYaml).stream().flatMap(ObjectNode::propertyStream)
+                        .anyMatch(role -> !RealmFiles.isInternal(role.getKey())));
+        new TreeMap<>(uses).forEach((field, used) -> {
+            if (used) {
+                add(kept);
+                if (Json.entry(spec.at("/auth/" + field), "secretName", name).isMissingNode()) {
+                    spec.withArray("/auth/" + field).addObject().put("secretName", name);
+                }
+            }
+        });
+    }
+
+    private List<KubeObject> named(String field, String except) {
+        return spec.at("/auth/" + field).valueStream()
+                .flatMap(reference -> survey.namespace().get(Kind.SECRET, reference.path("secretName").asText()).stream())
+                .filter(secret -> !secret.name().equals(except))
+                .toList();
+    }
+
+    /** The Secret of a reference, if it stays when the old owner is removed. */
+    private Optional<KubeObject> own(JsonNode reference) {
+        return survey.namespace().get(Kind.SECRET, reference.path("secretName").asText())
+                .filter(secret -> !survey.isOfOldOwner(secret) && !secret.labels().containsKey(TakeoverRecord.LABEL));
+    }
+
+    private void copyReferenced(JsonNode part, String field) {
+        if (part instanceof ObjectNode object) {
+            copyReferenced(object, "secretName", Kind.SECRET);
+            copyReferenced(object, "configMapName", Kind.CONFIG_MAP);
+            Optional.ofNullable(REFERENCES.get(field)).ifPresent(kind -> copyReferenced(object, "name", kind));
+            object.forEachEntry((name, value) -> copyReferenced(value, name));
+        } else {
+            part.forEach(entry -> copyReferenced(entry, field));
+        }
+    }
+
+    /** A resource from --print-resource already names the copy. */
+    private void copyReferenced(ObjectNode reference, String field, Kind kind) {
+        String name = reference.path(field).asText();
+        String prefix = cluster + "-kept-";
+        Optional<KubeObject> original = survey.namespace().get(kind, name.startsWith(prefix) ? name.substring(prefix.length()) : name);
+        if (name.isEmpty() || copies.containsKey(kind + " " + name)) {
+            return;
+        }
+        if (original.filter(survey::isOfOldOwner).isPresent()) {
+            KubeObject copy = KubeObject.of(kind, prefix + original.get().name(), Map.of(TakeoverRecord.LABEL, cluster))
+                    .with(json -> json.setAll(original.get().json().deepCopy().retain("data", "binaryData", "type")));
+            reference.put(field, add(copy));
+        } else if (survey.namespace().get(kind, name).isEmpty() && !reference.path("optional").asBoolean()) {
+            findings.obstacle("The ElasticCluster names " + kind + " " + name + ", which does not exist. Create it, or change the resource with --file.");
+        }
+    }
+
+    private KubeObject secret(String name) {
+        return KubeObject.of(Kind.SECRET, name, Map.of(TakeoverRecord.LABEL, cluster));
+    }
+
+    private String add(KubeObject copy) {
+        copies.put(copy.toString(), copy);
+        return copy.name();
+    }
+}
