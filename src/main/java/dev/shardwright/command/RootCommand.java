@@ -35,6 +35,7 @@ public final class RootCommand {
         return new CommandLine(new RootCommand())
                 .addSubcommand(PlanCommand.spec(terminal))
                 .addSubcommand(new ConvertCommand(terminal))
+                .addSubcommand(new TakeoverCommand(terminal))
                 // These settings reach only the commands that were added before.
                 .setExpandAtFiles(false)
                 .setOut(new PrintWriter(terminal.out(), true, UTF_8))

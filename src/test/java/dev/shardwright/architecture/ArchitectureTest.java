@@ -39,6 +39,7 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
                     "dev.shardwright..plan..",
                     "dev.shardwright..resources..",
+                    "dev.shardwright.takeover.preflight..",
                     "dev.shardwright.capacity..",
                     "dev.shardwright.cluster.autoscaling..")
             .or(nameMatching(DECISIONS_OF_WORKFLOWS))
@@ -144,6 +145,8 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.cluster..")
             .layer("command")
             .definedBy("dev.shardwright.command..")
+            .layer("takeover")
+            .definedBy("dev.shardwright.takeover..")
             .layer("convert")
             .definedBy("dev.shardwright.convert..")
             .layer("capacity")
@@ -175,7 +178,11 @@ class ArchitectureTest {
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("command")
-            .mayOnlyAccessLayers("capacity", "convert")
+            .mayOnlyAccessLayers("capacity", "convert", "takeover")
+            .whereLayer("takeover")
+            .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("takeover")
+            .mayOnlyAccessLayers("convert", "elasticsearch", "certificates", "kubernetes", "api")
             .whereLayer("capacity")
             .mayOnlyBeAccessedByLayers("command", "cluster")
             .whereLayer("capacity")
