@@ -28,8 +28,6 @@ import picocli.CommandLine.Command;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:finished", "1:there are obstacles, and nothing was changed", "2:the command line is not valid", "3:stopped on the way: run it again"})
 final class TakeoverCommand implements Callable<Integer> {
-    private static final int LARGEST_FILE = 10 << 20;
-
     @Option(names = {"-n", "--namespace"}, paramLabel = "NAME", description = "the namespace of the cluster; default: that of the context")
     String namespace;
 
@@ -49,7 +47,7 @@ final class TakeoverCommand implements Callable<Integer> {
     boolean printResource;
 
     @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "your own ElasticCluster, instead of the derived one")
-    Path file;
+    String file;
 
     @Option(names = "--without-snapshot", description = "begin although there is no snapshot of the last 24 hours")
     boolean withoutSnapshot;
@@ -64,7 +62,7 @@ final class TakeoverCommand implements Callable<Integer> {
     String passwordSecret;
 
     @Option(names = "--http-ca", paramLabel = "FILE", description = "the certificate of the old nodes or of their authority, in PEM format")
-    Path httpCa;
+    String httpCa;
 
     @Option(names = "--timeout", paramLabel = "MINUTES", description = "stop if one wait lasts longer; default: 30")
     int minutes = 30;
@@ -95,35 +93,33 @@ final class TakeoverCommand implements Callable<Integer> {
         if (namespace != null && !namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
             throw new InvalidInputException("--namespace: " + namespace + " is not the name of a namespace");
         }
-        Optional<String> trust = Optional.ofNullable(httpCa).map(path -> read("--http-ca", path));
+        Optional<String> trust = Optional.ofNullable(httpCa).map(name -> TextFile.read(name, 1).text());
         if (trust.filter(pem -> PemBlocks.of(pem).isEmpty()).isPresent()) {
             throw new InvalidInputException("--http-ca: " + httpCa + " has no certificate in PEM format");
         }
-        Optional.ofNullable(kubeconfig).ifPresent(path -> read("--kubeconfig", path));
+        if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
+            throw new InvalidInputException("--kubeconfig: " + kubeconfig + " cannot be read");
+        }
         Choices choices = new Choices(fullStop, withoutSnapshot, acceptChanges, gitOpsSuspended,
-                Optional.ofNullable(file).map(TakeoverCommand::resource), Optional.ofNullable(passwordSecret), trust);
+                Optional.ofNullable(file).map(this::resource), Optional.ofNullable(passwordSecret), trust);
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
+        try {
         return new UserCluster(Optional.ofNullable(kubeconfig), Optional.ofNullable(context), Optional.ofNullable(namespace))
                 .run(new TakeoverRequest(Optional.ofNullable(source), mode, rollback, Duration.ofMinutes(minutes), choices), terminal.out(), terminal.err())
                 .exitCode();
+        } catch (UserCluster.InvalidKubeconfigException e) {
+            throw new InvalidInputException(e.getMessage());
+        }
     }
 
-    private static ObjectNode resource(Path path) {
-        List<ObjectNode> clusters = DOCUMENTS.stream()
+    private ObjectNode resource(String name) {
+        List<ObjectNode> clusters = new ManifestFiles(List.of(name), terminal.in()).documents().stream()
                 .filter(document -> document.path("kind").asText().equals("ElasticCluster"))
                 .map(ObjectNode.class::cast)
                 .toList();
         if (clusters.size() != 1 || !clusters.getFirst().at("/metadata/name").isTextual() || !clusters.getFirst().at("/spec/nodePools").isArray()) {
-            throw new InvalidInputException("--file: " + path + " must have one ElasticCluster with metadata.name and spec.nodePools");
+            throw new InvalidInputException("--file: " + name + " must have one ElasticCluster with metadata.name and spec.nodePools");
         }
         return clusters.getFirst();
-    }
-
-    private static String read(String option, Path path) {
-        try (InputStream in = Files.newInputStream(path)) {
-            return new String(in.readNBytes(LARGEST_FILE), UTF_8);
-        } catch (IOException e) {
-            throw new InvalidInputException(option + ": " + path + " cannot be read");
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.takeover;
 
+import java.util.HashMap;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
@@ -137,15 +138,16 @@ final class Moving {
         Optional<KubeObject> cluster = namespace.get(Kind.CLUSTER, record.cluster());
         Optional<String> password = Login.password(new KubeObject(Kind.CLUSTER, record.resource()), namespace);
         Map<String, Login> pods = new LinkedHashMap<>();
+        Map<String, Optional<Login>> bySet = new HashMap<>();
         // The nodes that have moved come first, because they do not stop again.
         for (Side side : List.of(record.to(), record.to().other())) {
             for (Node node : record.nodes()) {
-                Optional<Login> login = side == Side.NEW
+                bySet.computeIfAbsent(node.on(side).statefulSet(), name -> side == Side.NEW
                         ? cluster.map(found -> Login.ofNew(found, namespace))
-                        : namespace.get(Kind.STATEFUL_SET, node.before().statefulSet())
+                        : namespace.get(Kind.STATEFUL_SET, name)
                                 .flatMap(set -> NodeSet.of(set, namespace))
-                                .map(set -> Login.ofOld(set, password, request.choices().httpTrust()));
-                login.ifPresent(found -> pods.put(node.on(side).pod(), found));
+                                .map(set -> Login.ofOld(set, password, request.choices().httpTrust())))
+                        .ifPresent(login -> pods.put(node.on(side).pod(), login));
             }
         }
         Observer.Contact contact = observer.contact(namespace, pods);

@@ -1,5 +1,6 @@
 package dev.shardwright.takeover;
 
+import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.convert.Conversion;
 import dev.shardwright.takeover.access.KubernetesFailure;

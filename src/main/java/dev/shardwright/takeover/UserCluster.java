@@ -1,6 +1,6 @@
 package dev.shardwright.takeover;
 
-import dev.shardwright.capacity.InvalidInputException;
+import java.io.Serial;
 import dev.shardwright.convert.Converter;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.access.Observer;
@@ -40,16 +40,26 @@ public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, O
                     ? Config.fromKubeconfig(context.orElse(null), kubeconfig.get().toFile())
                     : Config.autoConfigure(context.orElse(null));
         } catch (RuntimeException e) {
-            throw new InvalidInputException("the kubeconfig " + kubeconfig.map(file -> file + " ").orElse("") + "cannot be read: check it with kubectl config view");
+            throw new InvalidKubeconfigException("the kubeconfig " + kubeconfig.map(file -> file + " ").orElse("") + "cannot be read: check it with kubectl config view");
         }
         Optional<String> used = Optional.ofNullable(config.getCurrentContext()).map(current -> current.getName());
         if (context.isPresent() && !context.equals(used)) {
-            throw new InvalidInputException("--context: the kubeconfig has no context " + context.get());
+            throw new InvalidKubeconfigException("--context: the kubeconfig has no context " + context.get());
         }
         if (used.isEmpty() && (kubeconfig.isPresent() || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
-            throw new InvalidInputException("no kubeconfig has a current context: use --kubeconfig or --context");
+            throw new InvalidKubeconfigException("no kubeconfig has a current context: use --kubeconfig or --context");
         }
         config.setRequestRetryBackoffLimit(2);
         return new KubernetesClientBuilder().withConfig(config).build();
+    }
+
+    /** The kubeconfig names no cluster to use. */
+    public static final class InvalidKubeconfigException extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1;
+
+        InvalidKubeconfigException(String message) {
+            super(message);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.objects.Namespace;

@@ -22,11 +22,14 @@ import dev.shardwright.takeover.plan.TakeoverRecord.TrustFile;
 final class OldNodes {
     private OldNodes() {}
 
-    /** The operator's authorities for transport. Its file also has the old ones. */
+    /** The operator's authorities for transport, except those that the old nodes have always trusted. */
     static List<String> newAuthorities(Situation s) {
-        String all = new DataKey(Kind.SECRET, Names.transportCertificates(s.record().cluster()), "ca.crt").text(s.namespace()).orElse("");
-        String old = new DataKey(Kind.SECRET, TakeoverRecord.oldAuthorities(s.record().cluster()), "ca.crt").text(s.namespace()).orElse("");
-        return PemBlocks.without(PemBlocks.of(all), old);
+        String old = s.record().trust().stream().map(TrustFile::original).collect(Collectors.joining("\n"));
+        return PemBlocks.without(PemBlocks.of(published(s).orElse("")), old);
+    }
+
+    static Optional<String> published(Situation s) {
+        return new DataKey(Kind.SECRET, Names.transportAuthority(s.record().cluster()), "ca.crt").text(s.namespace());
     }
 
     static Optional<Step> trust(Situation s) {
@@ -65,10 +68,10 @@ final class OldNodes {
         if (s.record().fullStop()) {
             return Optional.empty();
         }
-        List<String> serials = newAuthorities(s).stream().flatMap(pem -> CertificateInfo.parse(pem).stream()).map(CertificateInfo::serial).toList();
+        List<String> serials = PemBlocks.of(published(s).orElseThrow()).stream().flatMap(pem -> CertificateInfo.parse(pem).stream()).map(CertificateInfo::serial).toList();
         String mark = Digest.shortOf(serials);
         List<Node> lacking = s.record().nodes().stream()
-                .filter(node -> serials.isEmpty() || !s.serialsOf().apply(node.before().pod()).containsAll(serials))
+                .filter(node -> !s.serialsOf().apply(node.before().pod()).containsAll(serials))
                 .toList();
         // After a change of a pod, the kubelet updates its mounted Secrets at once instead of within a minute.
         return lacking.stream()

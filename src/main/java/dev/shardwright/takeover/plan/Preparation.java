@@ -1,5 +1,6 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.takeover.objects.PemBlocks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,7 +19,7 @@ public final class Preparation {
         }
         boolean begun = record.nodes().stream().anyMatch(node -> !s.isWanted(Side.OLD, node));
         KubeObject cluster = s.cluster().get();
-        boolean prepared = cluster.isObserved() && stalled(s).isEmpty() && !OldNodes.newAuthorities(s).isEmpty();
+        boolean prepared = cluster.isObserved() && stalled(s).isEmpty() && OldNodes.published(s).filter(pem -> !PemBlocks.of(pem).isEmpty()).isPresent();
         if (!begun && !prepared) {
             return Optional.of(new Step.Wait("the operator to prepare " + cluster
                     + (stalled(s).isEmpty() ? ". If this lasts, check that it runs and watches this namespace" : stalled(s))));

@@ -27,7 +27,7 @@ final class NameChecks {
         need.accept(Kind.SERVICE, Names.httpService(cluster));
         need.accept(Kind.SERVICE, Names.nodesService(cluster));
         need.accept(Kind.NETWORK_POLICY, Names.networkPolicy(cluster));
-        Stream.<Function<String, String>>of(Names::authorities, Names::httpCertificates, Names::transportCertificates, Names::elasticUser,
+        Stream.<Function<String, String>>of(Names::authorities, Names::transportAuthority, Names::httpCertificates, Names::transportCertificates, Names::elasticUser,
                         Names::operatorUser, Names::probeUser, Names::fileRealm, Names::secureSettings)
                 .forEach(name -> need.accept(Kind.SECRET, name.apply(cluster)));
         for (JsonNode pool : record.resource().at("/spec/nodePools")) {

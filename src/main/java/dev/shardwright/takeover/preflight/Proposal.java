@@ -1,5 +1,6 @@
 package dev.shardwright.takeover.preflight;
 
+import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterView;

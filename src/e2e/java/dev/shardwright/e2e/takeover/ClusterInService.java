@@ -1,0 +1,84 @@
+package dev.shardwright.e2e.takeover;
+
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.Source;
+import dev.shardwright.e2e.harness.SourceApplication;
+import dev.shardwright.e2e.harness.SourceCluster;
+import dev.shardwright.e2e.harness.TestNamespace;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.shardwright.api.ElasticCluster;
+
+/** A source with data, users and a running application, and what must be the same after a takeover. */
+record ClusterInService(TestNamespace namespace, Source source, SourceCluster old, SourceApplication application, Map<String, Object> identity) {
+    private static final String INDEX = "orders";
+    private static final String PASSWORD = "password-of-clerk";
+
+    /** With fewer, Elasticsearch would prefer to copy files, because the writes during a restart are over a tenth of all. */
+    private static final int DOCUMENTS = 10_000;
+
+    static ClusterInService of(TestNamespace namespace, Source source, SourceCluster old) {
+        try (Elastic api = old.elastic()) {
+            api.send("PUT", "/" + INDEX, "{\"settings\": {\"number_of_shards\": 2, \"number_of_replicas\": 1}}");
+            api.index(INDEX, DOCUMENTS);
+            if (source.hasSecurity()) {
+                api.send("PUT", "/_security/user/clerk", "{\"password\": \"" + PASSWORD + "\", \"roles\": [\"superuser\"]}");
+                api.send("POST", "/_security/api_key", "{\"name\": \"shipping\"}");
+            }
+            old.awaitGreen(3);
+            return new ClusterInService(namespace, source, old, SourceApplication.start(namespace, source, INDEX), identity(api, source));
+        }
+    }
+
+    private static Map<String, Object> identity(Elastic api, Source source) {
+        Set<String> nodes = new TreeSet<>();
+        api.get("/_nodes/http").path("nodes").fieldNames().forEachRemaining(nodes::add);
+        return Map.of(
+                "UUID", api.get("/").path("cluster_uuid").asText(),
+                "name", api.get("/").path("cluster_name").asText(),
+                "node IDs", nodes,
+                "API keys", source.hasSecurity() ? api.get("/_security/api_key").findValuesAsText("id") : List.of());
+    }
+
+    /** The ElasticCluster that the command has created. */
+    Cluster awaitMoved() {
+        List<ElasticCluster> all = namespace.client().resources(ElasticCluster.class).inNamespace(namespace.name()).list().getItems();
+        assertThat(all).hasSize(1);
+        assertThat(all.getFirst().getSpec().takeover()).isNull();
+        Cluster cluster = namespace.cluster(all.getFirst().getMetadata().getName()).awaitGreen();
+        assertThat(cluster.uuid()).isEqualTo(identity.get("UUID"));
+        assertThat(cluster.claims()).map(claim -> claim.getSpec().getVolumeName()).containsExactlyInAnyOrderElementsOf(old.volumes());
+        assertThat(cluster.pods()).hasSize(3);
+        return cluster;
+    }
+
+    void assertUnchanged(Elastic api) {
+        api.awaitGreen(3, Cluster.FORMATION);
+        assertThat(identity(api, source)).isEqualTo(identity);
+        application.assertNothingLost(api);
+        api.send("POST", "/" + INDEX + "/_refresh", null);
+        assertThat(api.count(INDEX)).isGreaterThan(DOCUMENTS);
+        assertThat(api.get("/_nodes/shutdown").path("nodes")).isEmpty();
+        assertThat(api.get("/_cluster/settings?flat_settings=true").toString()).doesNotContain("allocation.enable");
+        if (source.hasSecurity()) {
+            assertLogsIn("clerk", PASSWORD);
+        }
+    }
+
+    /** Call it after each node has restarted: then no recovery is from the creation of the index. */
+    void assertNoShardCopied(Elastic api) {
+        assertThat(api.get("/" + INDEX + "/_recovery").path(INDEX).path("shards"))
+                .hasSize(4)
+                .allSatisfy(recovery -> assertThat(recovery.at("/index/files/recovered").asInt(-1)).as("copied files in " + recovery).isZero());
+    }
+
+    void assertLogsIn(String user, String password) {
+        try (Elastic api = old.elastic(user, password)) {
+            assertThat(api.get("/_security/_authenticate").path("username").asText()).isEqualTo(user);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.shardwright.e2e.takeover;
+
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Source;
+import dev.shardwright.e2e.harness.SourceCluster;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+@EndToEnd
+@Tag("full")
+@DisplayName("a rolling takeover from Elastic's chart")
+class ElasticChartTakeoverTest {
+    private static final String PASSWORD = "password-of-kibana";
+
+    @Test
+    @DisplayName("all nodes move while an application works, and built-in users keep their passwords")
+    void movesWhileAvailable(TestNamespaces namespaces) {
+        TestNamespace namespace = namespaces.open("from-chart");
+        try (SourceCluster old = SourceCluster.start(namespace, Source.ELASTIC_CHART)) {
+            try (Elastic api = old.elastic()) {
+                api.send("POST", "/_security/user/kibana_system/_password", "{\"password\": \"" + PASSWORD + "\"}");
+            }
+            ClusterInService before = ClusterInService.of(namespace, Source.ELASTIC_CHART, old);
+            String authority = namespace.secret("elasticsearch-master-certs", "ca.crt");
+
+            new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes").succeed();
+
+            before.awaitMoved();
+            try (Elastic api = old.elastic()) {
+                before.assertUnchanged(api);
+                before.assertNoShardCopied(api);
+            }
+            before.assertLogsIn("kibana_system", PASSWORD);
+            before.application().assertAlwaysServed();
+            assertThat(namespace.secret("elasticsearch-master-certs", "ca.crt")).isEqualTo(authority);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.shardwright.e2e.takeover;
+
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.TestNamespace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.shardwright.operator.Main;
+import java.io.BufferedReader;
+
+/** Runs the command takeover in a process of its own, as a user does. */
+record TakeoverProcess(TestNamespace namespace, String... usual) {
+    record Result(int exitCode, String output) {}
+
+    Result run(String... options) {
+        return run(Optional.empty(), options);
+    }
+
+    void succeed(String... options) {
+        Result result = run(options);
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
+
+    /** Kills it as soon as it has printed this text. */
+    void killAt(String text) {
+        assertThat(run(Optional.of(text)).output()).contains(text);
+    }
+
+    private Result run(Optional<String> fatal, String... options) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                "-cp", System.getProperty("java.class.path"),
+                Main.class.getName(), "takeover", "--namespace", namespace.name(), "--timeout", "6"));
+        Optional.ofNullable(System.getProperty("kubeconfig")).ifPresent(file -> command.addAll(List.of("--kubeconfig", file)));
+        command.addAll(List.of(usual));
+        command.addAll(List.of(options));
+        try {
+            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            StringBuilder output = new StringBuilder();
+            try (BufferedReader lines = process.inputReader(UTF_8)) {
+                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                    Console.print("  takeover in " + namespace.name() + ": " + line);
+                    output.append(line).append('\n');
+                    if (fatal.filter(line::contains).isPresent()) {
+                        process.destroyForcibly();
+                        break;
+                    }
+                }
+                return new Result(process.waitFor(), output.toString());
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+}

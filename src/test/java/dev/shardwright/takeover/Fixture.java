@@ -1,0 +1,100 @@
+package dev.shardwright.takeover;
+
+import dev.shardwright.certificates.CertificateAuthority;
+import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.KubeObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import dev.shardwright.cluster.security.PasswordHash;
+
+/** The objects of the three sources, from the manifests of the end-to-end tests. */
+enum Fixture {
+    ECK("eck", "shop", "shop-es-http"),
+    ELASTIC_CHART("elastic-chart", "elasticsearch", "elasticsearch-master"),
+    BITNAMI("bitnami", "elastic", "wiki-elasticsearch");
+
+    static final String NAMESPACE = "search";
+    static final String VERSION = "8.19.21";
+    static final String PASSWORD = "password-of-elastic";
+    static final Instant START = Instant.parse("2026-06-01T00:00:00Z");
+    static final String HASH = PasswordHash.hash(PASSWORD);
+    static final CertificateAuthority OLD_AUTHORITY = CertificateAuthority.create("old", START, Duration.ofDays(365));
+    static final CertificateAuthority NEW_AUTHORITY = CertificateAuthority.create("new", START, Duration.ofDays(365));
+
+    private static final CertificateAuthority.IssuedCertificate SERVER =
+            OLD_AUTHORITY.issue(LeafRequest.of("old", List.of("old")), START, Duration.ofDays(300));
+    private static final Map<Fixture, List<KubeObject>> READ = new ConcurrentHashMap<>();
+
+    private final String file;
+    final String clusterName;
+    final String service;
+
+    Fixture(String file, String clusterName, String service) {
+        this.file = file;
+        this.clusterName = clusterName;
+        this.service = service;
+    }
+
+    List<KubeObject> objects() {
+        return READ.computeIfAbsent(this, Fixture::read);
+    }
+
+    private List<KubeObject> read() {
+        String text;
+        try {
+            text = Files.readString(Path.of("src/e2e/resources/sources", file + ".yaml"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String filled = Pattern.compile("(?<![$])[$][{](\\w+)}").matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1)).replace("\n", "\\n")))
+                .replace("$${", "${");
+        return Stream.of(filled.split("(?m)^---$"))
+                .map(document -> Json.readYaml(document).orElseThrow())
+                .flatMap(json -> Stream.of(Kind.values())
+                        .filter(kind -> kind.toString().equals(json.path("kind").asText()))
+                        .map(kind -> stored(new KubeObject(kind, json))))
+                .toList();
+    }
+
+    private static KubeObject stored(KubeObject object) {
+        KubeObject result = object.with(json -> json.remove("stringData"));
+        for (var entry : Json.texts(object.at("/stringData")).entrySet()) {
+            result = result.withData(entry.getKey(), entry.getValue());
+        }
+        return result;
+    }
+
+    private String value(String name) {
+        return switch (name) {
+            case "NAMESPACE" -> NAMESPACE;
+            case "IMAGE" -> "docker.elastic.co/elasticsearch/elasticsearch:" + VERSION;
+            case "VERSION" -> VERSION;
+            case "MAJOR" -> "8";
+            case "MEMORY" -> "1Gi";
+            case "HEAP" -> "400m";
+            case "NODES" -> "3";
+            case "REPLICAS" -> this == BITNAMI ? "2" : "3";
+            case "MIN_AVAILABLE" -> "2";
+            case "SEED_HOSTS" -> "10.0.0.1:9300";
+            case "PASSWORD", "INTERNAL_PASSWORD" -> PASSWORD;
+            case "PASSWORD_HASH", "REPORTER_HASH", "INTERNAL_HASH" -> HASH;
+            case "HTTP_CA", "TRANSPORT_CA" -> OLD_AUTHORITY.certificatePem();
+            case "HTTP_CERTIFICATE" -> SERVER.certificatePem();
+            case "HTTP_KEY" -> SERVER.privateKeyPem();
+            default -> "";
+        };
+    }
+}
