@@ -40,6 +40,7 @@ class ArchitectureTest {
                     "dev.shardwright..plan..",
                     "dev.shardwright..resources..",
                     "dev.shardwright.capacity..",
+                    "dev.shardwright.convert..",
                     "dev.shardwright.cluster.autoscaling..")
             .or(nameMatching(DECISIONS_OF_WORKFLOWS))
             .or(nameMatching(DECISIONS_OF_KIBANA));
@@ -161,7 +162,7 @@ class ArchitectureTest {
             .whereLayer("operator")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("kibana")
-            .mayOnlyBeAccessedByLayers("operator")
+            .mayOnlyBeAccessedByLayers("operator", "convert")
             .whereLayer("lifecycle")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("snapshot")

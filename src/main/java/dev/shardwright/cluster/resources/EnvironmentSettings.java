@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * image (7.17 to 9) converts the variables cluster.name and ES_SETTING_CLUSTER_NAME to the option -Ecluster.name, which
  * overrides elasticsearch.yml.
  */
-final class EnvironmentSettings {
+public final class EnvironmentSettings {
     private static final String PREFIX = "ES_SETTING_";
     private static final String PASSWORD =
             "the password of the user elastic is in the Secret <cluster>-elastic-user: change it there";
@@ -66,7 +66,8 @@ final class EnvironmentSettings {
                 .or(() -> setting(variable).flatMap(name -> OwnedSettings.why(name, zones)));
     }
 
-    static Optional<String> setting(String variable) {
+    /** The setting that a variable stands for; empty if it is no setting. */
+    public static Optional<String> setting(String variable) {
         if (variable.startsWith(PREFIX)) {
             // One underscore stands for a dot, and two for an underscore.
             String name = variable.substring(PREFIX.length()).replace('_', '.').replace("..", "_");
