@@ -3,6 +3,7 @@ package dev.shardwright.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.capacity.InvalidInputException;
+import dev.shardwright.convert.InvalidManifestException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ public final class RootCommand {
                 .setExecutionStrategy(RootCommand::execute)
                 .setParameterExceptionHandler((error, all) -> refuse(error.getCommandLine(), problem(error), terminal))
                 .setExecutionExceptionHandler((error, command, parsed) -> {
-                    if (error instanceof InvalidInputException) {
+                    if (error instanceof InvalidInputException || error instanceof InvalidManifestException) {
                         return refuse(command, error.getMessage(), terminal);
                     }
                     throw error;
@@ -78,7 +79,12 @@ public final class RootCommand {
 
     private static int refuse(CommandLine command, String problem, Terminal terminal) {
         String prefix = command.getParent() == null ? "" : command.getCommandName() + ": ";
-        terminal.err().println(prefix + problem.replaceAll("\\R", " "));
+        terminal.err().println(prefix + oneLine(problem));
         return INVALID_INPUT;
+    }
+
+    /** A name from the input can contain line breaks, and characters that control the terminal. */
+    static String oneLine(String message) {
+        return message.replaceAll("\\R|\\p{Cc}", " ");
     }
 }

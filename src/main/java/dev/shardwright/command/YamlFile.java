@@ -1,13 +1,6 @@
 package dev.shardwright.command;
 
 import dev.shardwright.capacity.InvalidInputException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,41 +18,12 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /** A small YAML file of the user. Values stay as they are written, and each problem names its line. */
 record YamlFile(String name, String text) {
-    private static final int LARGEST = 1_000_000;
+    private static final int MOST_MEGABYTES = 1;
     private static final int DEEPEST = 20;
     private static final int LONGEST_PROBLEM = 300;
 
-    /** Reads UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
     static YamlFile read(String name) {
-        byte[] bytes = bytes(name);
-        boolean utf16 = bytes.length > 1
-                && ((bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)
-                        || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF));
-        String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        if (text.indexOf('\0') >= 0) {
-            throw new InvalidInputException(name + " is not a text file in UTF-8: save it as YAML with this encoding");
-        }
-        int undecodable = text.indexOf('\uFFFD');
-        if (undecodable >= 0) {
-            long line = text.substring(0, undecodable + 1).lines().count();
-            throw new InvalidInputException(
-                    name + ": line " + line + " is not UTF-8: save the file with this encoding");
-        }
-        return new YamlFile(name, text.replaceFirst("^\uFEFF", ""));
-    }
-
-    private static byte[] bytes(String name) {
-        try (InputStream file = Files.newInputStream(Path.of(name))) {
-            byte[] bytes = file.readNBytes(LARGEST + 1);
-            if (bytes.length > LARGEST) {
-                throw new InvalidInputException(name + " is larger than 1 MB: check that it is the right file");
-            }
-            return bytes;
-        } catch (NoSuchFileException | InvalidPathException e) {
-            throw new InvalidInputException("there is no file " + name);
-        } catch (IOException e) {
-            throw new InvalidInputException(name + " cannot be read: " + e.getMessage());
-        }
+        return new YamlFile(name, TextFile.read(name, MOST_MEGABYTES).text());
     }
 
     /**

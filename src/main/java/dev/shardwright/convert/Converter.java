@@ -1,17 +1,78 @@
 package dev.shardwright.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Converts the manifests of ECK, of Elastic's chart and of Bitnami's chart. It is a pure function. */
 public final class Converter {
-    private Converter() {}
+    private static final List<Chart> CHARTS = List.of(new BitnamiChart(), new ElasticChart());
+
+    private final Input input;
+    private final Map<List<String>, ObjectNode> resources = new LinkedHashMap<>();
+    private final List<PoolSource> pools = new ArrayList<>();
+
+    private Converter(Input input) {
+        this.input = input;
+    }
 
     /**
-     * @param documents single objects with apiVersion and kind, from files or from an API server. Add the ConfigMaps and
-     *     Services of a chart: they have a part of its settings.
+     * @param documents objects or lists of them, from files or from an API server. Add the ConfigMaps, Services and
+     *     ServiceAccounts of a chart, and the Secrets that a resource of ECK names. Of a Secret, only the keys are read.
+     * @throws InvalidManifestException if a value has the wrong type, or if no valid resource is possible
      */
     public static Conversion convert(List<JsonNode> documents) {
-        return new Conversion(List.of(), List.of(), List.of(), List.of());
+        return new Converter(new Input(documents)).convert();
+    }
+
+    private Conversion convert() {
+        for (Field document : input.documents()) {
+            if (EckFields.is(document, "Elasticsearch")) {
+                add(EckCluster.convert(document, input), document);
+            } else if (EckFields.is(document, "Kibana")) {
+                add(EckKibana.convert(document, input), document);
+            } else if (document.source().kind().equals("StatefulSet")) {
+                statefulSet(document);
+            }
+        }
+        return new Conversion(List.copyOf(resources.values()), input.warnings(), List.copyOf(pools), input.leftOut());
+    }
+
+    /** The first StatefulSet of a cluster brings the others along. */
+    private void statefulSet(Field document) {
+        for (Chart chart : CHARTS) {
+            Optional<Chart.Member> member = chart.member(document);
+            if (member.isPresent() && !input.isConverted(document)) {
+                List<Chart.Member> members = input.all(
+                                "StatefulSet", document.source().namespace())
+                        .filter(other -> !input.isConverted(other))
+                        .flatMap(other -> chart.member(other).stream())
+                        .filter(other -> other.identity().equals(member.get().identity()))
+                        .toList();
+                add(ChartCluster.convert(chart, members, input), document);
+            }
+        }
+    }
+
+    private void add(ClusterDraft cluster, Field document) {
+        add(cluster.resource(), document);
+        cluster.pools()
+                .forEach(pool -> pools.add(new PoolSource(
+                        document.source().namespace(), cluster.name(), pool.name(), pool.statefulSet())));
+    }
+
+    private void add(ObjectNode resource, Field document) {
+        String kind = resource.get("kind").asText();
+        String name = resource.at("/metadata/name").asText();
+        ObjectNode other = resources.putIfAbsent(List.of(kind, document.source().namespace(), name), resource);
+        if (other != null) {
+            throw document.get("metadata", "name")
+                    .invalid("gives a second " + kind + " named " + name + ", which would replace the first:"
+                            + " convert them one by one");
+        }
     }
 }

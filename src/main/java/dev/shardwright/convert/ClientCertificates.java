@@ -1,0 +1,52 @@
+package dev.shardwright.convert;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+
+/** The settings with which the HTTP port asks clients for certificates. */
+final class ClientCertificates {
+    static final String SSL = "xpack.security.http.ssl.";
+
+    private ClientCertificates() {}
+
+    static void convert(ClusterDraft cluster, PoolDraft pool) {
+        Settings settings = pool.settings();
+        settings.skipIf(SSL + "client_authentication", "none");
+        if (cluster.spec().at("/http/tls/disabled").asBoolean()) {
+            return;
+        }
+        settings.peek(SSL + "client_authentication")
+                .filter(mode -> mode.is("optional") || mode.is("required"))
+                .ifPresent(mode -> {
+                    settings.take(mode.name());
+                    cluster.set(
+                            "/http/tls/clientAuthentication",
+                            TextNode.valueOf(mode.is("optional") ? "Optional" : "Required"),
+                            mode.field());
+                });
+        if (cluster.spec().at("/http/tls").has("clientAuthentication")) {
+            settings.take(SSL + "certificate_authorities").ifPresent(files -> authorities(cluster, pool, files));
+        }
+    }
+
+    private static void authorities(ClusterDraft cluster, PoolDraft pool, Settings.Setting files) {
+        for (String path : ValueList.of(files.value())) {
+            pool.pod()
+                    .file(path)
+                    .ifPresentOrElse(
+                            file -> {
+                                ObjectNode authority = cluster.spec().objectNode();
+                                if (file.secretName().isEmpty()) {
+                                    authority.put("configMapName", file.configMapName());
+                                } else {
+                                    authority.put("secretName", file.secretName());
+                                }
+                                cluster.add(
+                                        "/http/tls/clientCAs",
+                                        file.key().equals("ca.crt") ? authority : authority.put("key", file.key()));
+                            },
+                            () -> files.refuse(path + " is not a file of a Secret or a ConfigMap. Add its authority to"
+                                    + " http.tls.clientCAs"));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.shardwright.convert;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The documents of a conversion. Those that a mapping reads are checked for unused fields, and the others are left out. */
+final class Input {
+    private final Set<Warning> warnings = new LinkedHashSet<>();
+    private final List<Field> documents;
+    private final Map<String, List<Field>> byKind;
+    private final Set<Field> converted = new LinkedHashSet<>();
+    private final Set<Field> read = new HashSet<>();
+
+    Input(List<JsonNode> all) {
+        documents = all.stream()
+                .flatMap(Input::objects)
+                .map(document -> Field.of(document, warnings))
+                .toList();
+        byKind = documents.stream()
+                .collect(Collectors.groupingBy(document -> document.source().kind()));
+    }
+
+    private static Stream<JsonNode> objects(JsonNode document) {
+        if (document.isArray()) {
+            return document.valueStream().flatMap(Input::objects);
+        }
+        if (document.path("kind").asText().endsWith("List") && document.has("items")) {
+            return objects(document.get("items"));
+        }
+        return Stream.of(document).filter(object -> !object.isNull() && !object.isMissingNode());
+    }
+
+    List<Field> documents() {
+        return documents;
+    }
+
+    Stream<Field> all(String kind, String namespace) {
+        return byKind.getOrDefault(kind, List.of()).stream()
+                .filter(document -> document.source().namespace().equals(namespace)
+                        || document.source().namespace().isEmpty()
+                        || namespace.isEmpty());
+    }
+
+    /** An object that a field refers to. */
+    Optional<Field> find(String kind, String name, Field from) {
+        return all(kind, from.source().namespace())
+                .filter(document -> document.source().name().equals(name))
+                .findFirst();
+    }
+
+    /** The text of a file in a ConfigMap. */
+    Optional<Field> file(String configMap, String key, Field from) {
+        Optional<Field> found = find("ConfigMap", configMap, from);
+        found.ifPresent(read::add);
+        return found.map(map -> map.get("data", key)).filter(Field::exists);
+    }
+
+    /** Only the names of its keys: no value of a Secret is ever read. */
+    Optional<Set<String>> keysOfSecret(String name, Field from) {
+        return find("Secret", name, from).map(secret -> Stream.of("data", "stringData")
+                .flatMap(field -> secret.peek().path(field).propertyStream())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
+    }
+
+    /** From now on, each field of the document must be used. */
+    void convert(Field document) {
+        converted.add(document);
+        document.skipAll("apiVersion", "kind", "status");
+        ResourceMetadata.skipServerFields(document.get("metadata"));
+    }
+
+    boolean isConverted(Field document) {
+        return converted.contains(document);
+    }
+
+    List<Warning> warnings() {
+        converted.stream().flatMap(Field::unused).toList().forEach(WaysOut::explain);
+        Map<SourceObject, List<Warning>> bySource = warnings.stream()
+                .collect(Collectors.groupingBy(Warning::source, LinkedHashMap::new, Collectors.toList()));
+        return bySource.values().stream().flatMap(List::stream).toList();
+    }
+
+    List<SourceObject> leftOut() {
+        return documents.stream()
+                .filter(document -> !converted.contains(document) && !read.contains(document))
+                .map(Field::source)
+                .toList();
+    }
+}

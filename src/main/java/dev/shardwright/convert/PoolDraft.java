@@ -1,0 +1,53 @@
+package dev.shardwright.convert;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A pool while it is converted.
+ *
+ * @param source the node set or the StatefulSet
+ * @param labels those of its old pods, to find out what a selector means
+ * @param json the entry of nodePools
+ */
+record PoolDraft(
+        Field source,
+        String statefulSet,
+        SourcePod pod,
+        Settings settings,
+        Map<String, String> labels,
+        ObjectNode json) {
+    static PoolDraft of(Field source, String name, String statefulSet, SourcePod pod) {
+        Map<String, String> labels = new HashMap<>();
+        pod.template()
+                .get("metadata", "labels")
+                .entries()
+                .forEach(label -> labels.put(label.key(), label.peek().asText()));
+        return new PoolDraft(
+                source,
+                statefulSet,
+                pod,
+                new Settings(),
+                labels,
+                JsonNodeFactory.instance.objectNode().put("name", name));
+    }
+
+    String name() {
+        return json.get("name").asText();
+    }
+
+    int replicas() {
+        return json.path("replicas").asInt();
+    }
+
+    List<String> roles() {
+        return ValueList.of(json.path("roles"));
+    }
+
+    boolean holdsShards() {
+        return roles().stream().anyMatch(role -> role.startsWith("data"));
+    }
+}

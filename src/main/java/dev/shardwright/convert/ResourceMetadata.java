@@ -1,0 +1,124 @@
+package dev.shardwright.convert;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.kubernetes.Names;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The name, labels and annotations of a resource. Those with which another tool keeps its records are not copied. */
+final class ResourceMetadata {
+    private static final Pattern OF_TOOLS =
+            Pattern.compile("kubectl.kubernetes.io/(last-applied-configuration|restartedAt)"
+                    + "|(meta.)?helm.sh/.*|app.kubernetes.io/managed-by|argocd.argoproj.io/tracking-id"
+                    + "|(common|elasticsearch|kibana|association).k8s.elastic.co/.*"
+                    + "|eck.k8s.elastic.co/(orchestration-hints|client-authentication-required)");
+    private static final Pattern OF_ECK = Pattern.compile("eck.k8s.(alpha.)?elastic.co/.*");
+    private static final Pattern RESERVED =
+            Pattern.compile(Pattern.quote(Names.GROUP) + "/.*|app.kubernetes.io/(name|instance|managed-by)");
+    private static final int MOST_FOR_ALL_OBJECTS = 50;
+
+    private ResourceMetadata() {}
+
+    static void skipServerFields(Field metadata) {
+        metadata.skipAll(
+                "name",
+                "namespace",
+                "uid",
+                "resourceVersion",
+                "generation",
+                "creationTimestamp",
+                "deletionTimestamp",
+                "deletionGracePeriodSeconds",
+                "selfLink",
+                "managedFields",
+                "finalizers",
+                "ownerReferences");
+        Stream.of("labels", "annotations")
+                .flatMap(kind -> metadata.get(kind).entries().stream())
+                .filter(entry -> OF_TOOLS.matcher(entry.key()).matches())
+                .forEach(Field::skip);
+    }
+
+    static ObjectNode resource(String kind, String name, Field document) {
+        ObjectNode resource = JsonNodeFactory.instance.objectNode();
+        resource.put("apiVersion", Names.GROUP + "/v1alpha1").put("kind", kind);
+        ObjectNode metadata = resource.putObject("metadata").put("name", name);
+        document.get("metadata", "namespace").text().ifPresent(namespace -> metadata.put("namespace", namespace));
+        resource.putObject("spec");
+        return resource;
+    }
+
+    static void copy(Field metadata, ObjectNode resource) {
+        Field annotations = metadata.get("annotations");
+        for (String kind : List.of("labels", "annotations")) {
+            List<String> wanted = annotations
+                    .get("eck.k8s.alpha.elastic.co/propagate-" + kind)
+                    .text()
+                    .map(ValueList::split)
+                    .orElse(List.of());
+            for (Field entry : metadata.get(kind).entries()) {
+                if (entry.key().endsWith("/propagate-annotations")) {
+                    continue;
+                }
+                if (OF_ECK.matcher(entry.key()).matches()) {
+                    instruction(entry);
+                    continue;
+                }
+                resource.withObject("/metadata/" + kind)
+                        .put(entry.key(), entry.text().orElse(""));
+                if (wanted.contains("*") || wanted.contains(entry.key())) {
+                    forAllObjects(entry, kind, resource);
+                }
+            }
+        }
+    }
+
+    private static void instruction(Field annotation) {
+        boolean stopsEck = annotation.key().matches(".*/(managed|pause-orchestration)");
+        if (stopsEck && annotation.isLive()) {
+            // This is the first step of a move, and must not stop its next steps.
+            annotation.skip();
+        } else {
+            annotation.refuse(
+                    stopsEck
+                            ? "only ECK reads it. To stop this operator too, set paused: true"
+                            : "only ECK reads it. Remove it, and see the fields of update in docs/reference.md");
+        }
+    }
+
+    /** Adds a label or an annotation to spec.metadata. */
+    static void forAllObjects(Field entry, String kind, ObjectNode resource) {
+        String value = entry.text().orElse("");
+        JsonNode known = resource.at("/spec/metadata/" + kind);
+        if (RESERVED.matcher(entry.key()).matches()) {
+            entry.refuse("the operator sets it on its objects. Select them by another label");
+        } else if (known.size() >= MOST_FOR_ALL_OBJECTS
+                || !known.path(entry.key()).asText(value).equals(value)) {
+            entry.refuse("spec.metadata has one value for all objects, and at most " + MOST_FOR_ALL_OBJECTS
+                    + " entries. Choose there what to keep");
+        } else {
+            resource.withObject("/spec/metadata/" + kind).put(entry.key(), value);
+        }
+    }
+
+    /** The name itself if it is valid, or else a similar one that is. */
+    static String validName(String name, int longest) {
+        String valid =
+                name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
+        if (valid.length() <= longest && !valid.isEmpty()) {
+            return valid;
+        }
+        String hash = "%04x".formatted(name.hashCode() & 0xffff);
+        return (valid.substring(0, Math.min(valid.length(), longest - hash.length() - 1)) + "-" + hash)
+                .replaceAll("^-", "");
+    }
+
+    /** The names of Services begin with it, and these must begin with a letter. */
+    static String resourceName(String name, int longest) {
+        return validName(name.matches("(?s)[A-Za-z].*") ? name : "es-" + name, longest);
+    }
+}

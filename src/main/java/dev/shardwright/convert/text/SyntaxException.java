@@ -1,0 +1,17 @@
+package dev.shardwright.convert.text;
+
+/** A text is not YAML or JSON, or is beyond a limit. The message has no value of the text, which can be a secret. */
+public final class SyntaxException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Place place;
+
+    SyntaxException(Place place, String problem) {
+        super(problem);
+        this.place = place;
+    }
+
+    public Place place() {
+        return place;
+    }
+}
