@@ -41,6 +41,7 @@ class ArchitectureTest {
                     "dev.shardwright..resources..",
                     "dev.shardwright.takeover.preflight..",
                     "dev.shardwright.capacity..",
+                    "dev.shardwright.convert..",
                     "dev.shardwright.cluster.autoscaling..")
             .or(nameMatching(DECISIONS_OF_WORKFLOWS))
             .or(nameMatching(DECISIONS_OF_KIBANA));
@@ -164,7 +165,7 @@ class ArchitectureTest {
             .whereLayer("operator")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("kibana")
-            .mayOnlyBeAccessedByLayers("operator")
+            .mayOnlyBeAccessedByLayers("operator", "convert")
             .whereLayer("lifecycle")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("snapshot")
