@@ -1,5 +1,7 @@
 package dev.shardwright.takeover;
 
+import dev.shardwright.convert.Converter;
+import dev.shardwright.convert.InvalidManifestException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.convert.Conversion;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 /** Checks a source, and stores what a takeover needs. The record is written last: with it, the takeover has begun. */
-record Beginning(Observer observer, Time time, TakeoverRequest request, Function<List<JsonNode>, Conversion> converter, Output output) {
+record Beginning(Observer observer, Time time, TakeoverRequest request, Output output) {
 
     /** Empty if the takeover has begun. */
     Optional<Ending> of(Source source, Namespace namespace) {
@@ -74,12 +76,22 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Function
                 source,
                 namespace,
                 choices,
-                converter.apply(Survey.documents(source, namespace)),
+                convert(source, namespace),
                 contact.reply(),
                 ask(contact, TakeoverApi::inventory),
                 ask(contact, TakeoverApi::reservedUsers),
                 choices.withoutSnapshot() ? Reply.answer(Optional.empty()) : ask(contact, TakeoverApi::newestSnapshot),
                 time.now());
+    }
+
+    /** If it fails, the user can still give a resource. */
+    private Conversion convert(Source source, Namespace namespace) {
+        try {
+            return Converter.convert(Survey.documents(source, namespace));
+        } catch (InvalidManifestException e) {
+            output.err().println("The source cannot be converted: " + e.getMessage());
+            return Converter.convert(List.of());
+        }
     }
 
     private static <T> Reply<T> ask(Observer.Contact contact, Function<TakeoverApi, Reply<T>> question) {

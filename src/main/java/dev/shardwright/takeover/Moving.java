@@ -30,7 +30,7 @@ import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /** Observes both sides, does the next step, and repeats that. It remembers nothing that a step depends on. */
 final class Moving {
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration PROXY_DELAY = Duration.ofSeconds(3);
     private static final Duration REMINDER = Duration.ofSeconds(30);
 

@@ -38,12 +38,12 @@ public final class Takeover {
     private final Output output;
     private final Beginning beginning;
 
-    public Takeover(Observer observer, Time time, TakeoverRequest request, Function<List<JsonNode>, Conversion> converter, PrintStream out, PrintStream err) {
+    public Takeover(Observer observer, Time time, TakeoverRequest request, PrintStream out, PrintStream err) {
         this.observer = observer;
         this.time = time;
         this.request = request;
         this.output = new Output(out, err, time);
-        this.beginning = new Beginning(observer, time, request, converter, output);
+        this.beginning = new Beginning(observer, time, request, output);
     }
 
     public Ending run() throws InterruptedException {

@@ -27,7 +27,7 @@ public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, O
             String name = namespace.or(() -> Optional.ofNullable(client.getNamespace())).orElse("default");
             try (PortForwards forwards = new PortForwards(client, name)) {
                 Observer observer = new Observer(new ClientKubernetes(client, name), forwards);
-                return new Takeover(observer, Time.REAL, request, Converter::convert, out, err).run();
+                return new Takeover(observer, Time.REAL, request, out, err).run();
             }
         }
     }

@@ -73,7 +73,7 @@ record Controllers(FakeKubernetes api) {
         for (KubeObject claim : api.all(Kind.CLAIM)) {
             String name = claim.at("/spec/volumeName").asText("pv-" + claim.uid());
             if (!claim.at("/spec").has("volumeName")) {
-                create(KubeObject.of(Kind.VOLUME, name, Map.of()).with(json -> json.withObject("/spec").put("persistentVolumeReclaimPolicy", "Delete")));
+                create(KubeObject.of(Kind.VOLUME, name, Map.of()).with(json -> json.withObject("/spec").put("persistentVolumeReclaimPolicy", "Delete").putArray("accessModes").add("ReadWriteOnce")));
             }
             boolean wasBound = Set.of("Bound", "Lost").contains(claim.text("/status/phase"));
             boolean binds = api.find(Kind.VOLUME, name).filter(volume -> !volume.at("/spec").has("claimRef")
@@ -91,10 +91,16 @@ record Controllers(FakeKubernetes api) {
     }
 
     private void reclaimVolumes() {
-        api.all(Kind.VOLUME).stream()
-                .filter(volume -> !volume.text("/spec/claimRef/uid").isEmpty() && volume.text("/spec/persistentVolumeReclaimPolicy").equals("Delete"))
-                .filter(volume -> api.all(Kind.CLAIM).stream().noneMatch(claim -> claim.uid().equals(volume.text("/spec/claimRef/uid"))))
-                .forEach(api::remove);
+        for (KubeObject volume : api.all(Kind.VOLUME)) {
+            String uid = volume.text("/spec/claimRef/uid");
+            boolean bound = api.all(Kind.CLAIM).stream().anyMatch(claim -> claim.uid().equals(uid));
+            String phase = uid.isEmpty() ? "Available" : bound ? "Bound" : "Released";
+            if (phase.equals("Released") && volume.text("/spec/persistentVolumeReclaimPolicy").equals("Delete")) {
+                api.remove(volume);
+            } else {
+                api.put(volume.with(json -> json.withObject("/status").put("phase", phase)));
+            }
+        }
     }
 
     /** It mounts a volume only if the claim and the volume name each other. */

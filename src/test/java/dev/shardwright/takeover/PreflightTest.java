@@ -135,12 +135,10 @@ class PreflightTest {
                 .contains(Stream.of(Kind.POD, Kind.VOLUME, Kind.SERVICE).flatMap(kind -> world.api.all(kind).stream()).map(KubeObject::name).toList())
                 .doesNotContain(Fixture.PASSWORD, "PRIVATE KEY");
         assertThat(world.writes).isZero();
-        System.out.println(world.output());
     }
 
     private static ObjectNode printedResource(World world) {
         assertThat(world.run(Mode.PRINT_RESOURCE, false)).isEqualTo(Ending.DONE);
-        System.out.println(world.output());
         return Json.readYaml(world.output()).orElseThrow();
     }
 

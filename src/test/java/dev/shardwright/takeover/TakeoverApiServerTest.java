@@ -96,7 +96,6 @@ class TakeoverApiServerTest {
                         "takeover", "--kubeconfig", kubeconfig, "-n", namespace)
                 .redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        System.out.println(output);
 
         assertThat(process.waitFor()).as(output).isEqualTo(1);
         assertThat(output)

@@ -153,7 +153,7 @@ final class World implements Time {
         PrintStream out = new PrintStream(printed, true, UTF_8);
         TakeoverRequest request = new TakeoverRequest(source, mode, rollback, Duration.ofMinutes(1), choices);
         try {
-            return new Takeover(new Observer(api, (pod, login) -> nodes), this, request, Converter::convert, out, out).run();
+            return new Takeover(new Observer(api, (pod, login) -> nodes), this, request, out, out).run();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -12,6 +12,7 @@ public enum Kind {
     CLAIM("v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
     SERVICE("v1", "Service", "services"),
     SECRET("v1", "Secret", "secrets"),
+    SERVICE_ACCOUNT("v1", "ServiceAccount", "serviceaccounts"),
     AUTOSCALER("autoscaling/v2", "HorizontalPodAutoscaler", "horizontalpodautoscalers"),
     NETWORK_POLICY("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies"),
     QUOTA("v1", "ResourceQuota", "resourcequotas"),

@@ -82,6 +82,11 @@ public final class Cleanup {
                         .flatMap(node -> s.claim(Side.NEW, node).filter(claim -> !claim.isDeleting()).stream())
                         .findFirst()
                         .map(Cleanup::delete))
+                .or(() -> Stream.of(Kind.values()).flatMap(kind -> s.namespace().all(kind).stream())
+                        .filter(object -> object.at("/metadata/ownerReferences").valueStream().anyMatch(owner ->
+                                owner.path("kind").asText().equals(Kind.CLUSTER.toString()) && owner.path("name").asText().equals(record.cluster())))
+                        .findFirst()
+                        .map(object -> new Step.Wait("Kubernetes to delete " + object)))
                 .or(() -> copies(s.namespace(), record.cluster()).stream().findFirst().map(Cleanup::delete))
                 .orElseGet(() -> delete(s.namespace().get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())).orElseThrow()));
     }

@@ -69,8 +69,7 @@ final class VolumeSteps {
         }
         KubeObject volume = s.volume(node).orElseThrow();
         String uid = volume.text("/spec/claimRef/uid");
-        boolean reserved = isReservedFor(s, s.to(), node);
-        if (!reserved || !(uid.isEmpty() || uid.equals(claim.map(KubeObject::uid).orElse("")))) {
+        if (!isReservedFor(s, s.to(), node) || needsOtherUid(volume, claim)) {
             return Optional.of(user(s, node.on(s.from()).claim())
                     .<Step>map(pod -> new Step.Blocked(pod + " uses the claim " + node.on(s.from()).claim() + ". Delete this pod."))
                     .orElse(new Step.Write("Reserve " + volume + " for the claim " + name, reserve(s, volume, name, claim))));
@@ -84,6 +83,16 @@ final class VolumeSteps {
             return Optional.of(new Step.Write("Let Kubernetes bind the claim " + name + " again", claim.get().withAnnotation(RETURNED, version)));
         }
         return phase.equals("Bound") && !uid.isEmpty() ? Optional.empty() : Optional.of(new Step.Wait("the claim " + name + " to be bound"));
+    }
+
+    /**
+     * A new claim binds without a UID in the claimRef, but a lost one does not. A claim that was not listed may have been
+     * created since, so only the phase of the volume shows that it is gone.
+     */
+    private static boolean needsOtherUid(KubeObject volume, Optional<KubeObject> claim) {
+        String uid = volume.text("/spec/claimRef/uid");
+        return claim.map(found -> uid.isEmpty() ? found.text("/status/phase").equals("Lost") : !uid.equals(found.uid()))
+                .orElse(!uid.isEmpty() && volume.text("/status/phase").equals("Released"));
     }
 
     /** The rule for deleting a claim: its volume is kept and belongs to the other claim, and no pod uses it. */

@@ -1,5 +1,6 @@
 package dev.shardwright.takeover.preflight;
 
+import dev.shardwright.convert.PoolSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.kubernetes.Names;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
  * @param pools the old StatefulSet of each pool that has nodes
  */
 record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
-    /** For a pool whose StatefulSet would have the name of an old one, which must stay for the way back. */
-    private static final String SUFFIX = "-pool";
-
     static Optional<Draft> of(Survey survey, Findings findings) {
         Optional<ObjectNode> given = survey.choices().resource();
         Optional<ObjectNode> found = given.or(() -> survey.conversion().resources().stream()
@@ -59,18 +57,15 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
         List<JsonNode> all = resource.at("/spec/nodePools").valueStream().filter(JsonNode::isObject).toList();
         List<String> names = survey.conversion().pools().stream()
                 .filter(pool -> pool.statefulSet().equals(set.name()))
-                .flatMap(pool -> Stream.of(pool.pool(), pool.pool() + SUFFIX))
+                .map(PoolSource::pool)
                 .toList();
         Supplier<Stream<JsonNode>> free = () -> all.stream().filter(pool -> !pools.containsKey(name(pool)));
         return free.get().filter(pool -> names.contains(name(pool))).findFirst()
                 .or(() -> free.get().filter(pool -> set.name().endsWith("-" + name(pool)) || all.size() == 1).findFirst());
     }
 
-    /** Adapts a converted pool to what exists now, and returns its name. */
+    /** Gives a converted pool the size of its claims, which may have been expanded. Returns its name. */
     private String fit(ObjectNode pool, NodeSet set, Survey survey) {
-        if (survey.namespace().get(Kind.STATEFUL_SET, Names.statefulSet(name(), name(pool))).isPresent()) {
-            pool.put("name", name(pool) + SUFFIX);
-        }
         for (KubeObject claim : survey.claims(set)) {
             String size = claim.text("/spec/resources/requests/storage");
             if (Quantities.isMore(size, pool.at("/storage/size").asText())) {

@@ -1,5 +1,6 @@
 package dev.shardwright.takeover.preflight;
 
+import dev.shardwright.kubernetes.Labels;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.convert.Conversion;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -34,9 +35,9 @@ public record Survey(
     public static List<JsonNode> documents(Source source, Namespace namespace) {
         Stream<KubeObject> objects = source.kind() == SourceKind.ECK
                 ? namespace.get(Kind.ECK, source.name()).stream()
-                : Stream.of(source.sets().stream().map(NodeSet::statefulSet).toList(), source.services(namespace), namespace.all(Kind.CONFIG_MAP))
+                : Stream.of(source.sets().stream().map(NodeSet::statefulSet).toList(), source.services(namespace), namespace.all(Kind.CONFIG_MAP), namespace.all(Kind.SERVICE_ACCOUNT))
                         .flatMap(List::stream);
-        return objects.<JsonNode>map(KubeObject::json).toList();
+        return Stream.concat(objects, namespace.all(Kind.SECRET).stream()).<JsonNode>map(KubeObject::json).toList();
     }
 
     NodeSet front() {
@@ -68,7 +69,8 @@ public record Survey(
         String release = "meta.helm.sh/release-name";
         return object.at("/metadata/ownerReferences").findValuesAsText("kind").contains(Kind.ECK.toString())
                 || Cleanup.OWNER_LABELS_OF_ECK.stream().anyMatch(object.labels()::containsKey)
-                || (object.annotations().containsKey(release) && source.sets().stream()
-                        .anyMatch(set -> object.annotations().get(release).equals(set.statefulSet().annotations().get(release))));
+                || (object.annotations().containsKey(release)
+                        ? source.sets().stream().anyMatch(set -> object.annotations().get(release).equals(set.statefulSet().annotations().get(release)))
+                        : "Helm".equals(object.labels().getOrDefault(Labels.MANAGED_BY, object.labels().get("heritage"))));
     }
 }
