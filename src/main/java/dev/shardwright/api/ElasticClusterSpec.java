@@ -18,14 +18,23 @@ import java.util.stream.IntStream;
 /** The desired state. */
 @JsonClassDescription("The desired state of the cluster.")
 @ValidationRule(
-        value = "self.nodePools.exists(p, 'master' in p.roles && !('voting_only' in p.roles))",
-        message = "nodePools: at least one pool needs the role master (without voting_only): a cluster cannot work"
-                + " without a node that can be elected master",
+        value = "self.nodePools.exists(p, 'master' in p.roles && !('voting_only' in p.roles) && "
+                + ElasticClusterSpec.HAS_NODES + ")",
+        message = "nodePools: at least one pool needs the role master (without voting_only) and replicas above 0:"
+                + " a cluster cannot work without a node that can be elected master",
         fieldPath = ".nodePools")
 @ValidationRule(
-        value = "self.nodePools.exists(p, 'data' in p.roles || 'data_content' in p.roles)",
-        message = "nodePools: at least one pool needs the role data (or data_content)",
+        value = "self.nodePools.exists(p, ('data' in p.roles || 'data_content' in p.roles) && "
+                + ElasticClusterSpec.HAS_NODES + ")",
+        message = "nodePools: at least one pool needs the role data (or data_content) and replicas above 0",
         fieldPath = ".nodePools")
+@ValidationRule(
+        value = "has(self.clusterName) == has(oldSelf.clusterName)"
+                + " && (!has(self.clusterName) || self.clusterName == oldSelf.clusterName)",
+        message = "clusterName cannot be changed, added or removed: nodes with different names do not join each other."
+                + " To rename the cluster, delete this resource with volumeRetention: Retain, and apply it again with"
+                + " the new name",
+        fieldPath = ".clusterName")
 @RecordBuilder
 public record ElasticClusterSpec(
         @Required
@@ -122,7 +131,13 @@ public record ElasticClusterSpec(
         CommonMetadata metadata,
 
         @Size(min = 1, max = 253)
-        @JsonPropertyDescription("The setting cluster.name. Default: the name of this resource. It cannot change.")
+        @ValidationRule(
+                value = "self.matches(r'^[^:\\pC\\pZ]+( +[^:\\pC\\pZ]+)*$') && !self.contains('${')",
+                message = "clusterName cannot contain a colon, ${ or control characters, and cannot begin or end with"
+                        + " a space")
+        @JsonPropertyDescription("The setting cluster.name, which Elasticsearch shows to clients and in logs. Default:"
+                + " the name of this resource. It cannot be changed, added or removed later. The names of Kubernetes"
+                + " objects do not depend on it.")
         String clusterName,
 
         @JsonPropertyDescription("The port on which nodes talk to each other.")
@@ -130,6 +145,9 @@ public record ElasticClusterSpec(
 
         @JsonPropertyDescription("Set by the command takeover while the nodes of a running cluster move into this one.")
         Takeover takeover) {
+
+    /** CEL: whether the pool p has nodes, or gets them from the old owner. */
+    static final String HAS_NODES = "(p.replicas > 0 || has(p.autoscaling) || has(self.takeover))";
 
     /** The versions that the operator supports, as a regular expression for CEL. */
     public static final String SUPPORTED_VERSIONS = "^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$";
@@ -208,6 +226,11 @@ public record ElasticClusterSpec(
                 .networkPolicy(networkPolicy)
                 .metadata(metadata)
                 .build();
+    }
+
+    /** Whether nodes of another owner are moving into this cluster. */
+    public boolean takesOver() {
+        return takeover != null;
     }
 
     /** The number of nodes in the spec. */
