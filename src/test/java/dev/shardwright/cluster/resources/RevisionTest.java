@@ -285,6 +285,7 @@ class RevisionTest {
                 "paused",
                 "hibernate",
                 "certificates",
+                "transport",
                 "volumeRetention",
                 "networkPolicy",
                 "metadata",
