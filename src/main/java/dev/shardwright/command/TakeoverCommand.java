@@ -3,32 +3,38 @@ package dev.shardwright.command;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.takeover.TakeoverRequest;
+import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.UserCluster;
 import dev.shardwright.takeover.objects.PemBlocks;
 import dev.shardwright.takeover.preflight.Choices;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Option;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.shardwright.takeover.TakeoverRequest.Mode;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The command {@code takeover}. */
 @Command(
         name = "takeover",
         sortOptions = false,
-        description = "Moves a running cluster of ECK, Elastic's chart or Bitnami's chart to the operator, with its volumes."
-                + " It uses your kubeconfig. You can kill it at any time and run it again.",
+        description =
+                "Moves a running cluster of ECK, Elastic's chart or Bitnami's chart to the operator, with its volumes."
+                        + " It uses your kubeconfig. You can kill it at any time and run it again.",
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:finished", "1:there are obstacles, and nothing was changed", "2:the command line is not valid", "3:stopped on the way: run it again"})
+        exitCodeList = {
+            "0:finished",
+            "1:there are obstacles, and nothing was changed",
+            "2:the command line is not valid",
+            "3:stopped on the way: run it again"
+        })
 final class TakeoverCommand implements Callable<Integer> {
-    @Option(names = {"-n", "--namespace"}, paramLabel = "NAME", description = "the namespace of the cluster; default: that of the context")
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAME",
+            description = "the namespace of the cluster; default: that of the context")
     String namespace;
 
     @Option(names = "--source", paramLabel = "NAME", description = "the cluster, if the namespace has several")
@@ -46,7 +52,10 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--print-resource", description = "print the ElasticCluster, and change nothing")
     boolean printResource;
 
-    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "your own ElasticCluster, instead of the derived one")
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "your own ElasticCluster, instead of the derived one")
     String file;
 
     @Option(names = "--without-snapshot", description = "begin although there is no snapshot of the last 24 hours")
@@ -58,10 +67,16 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--gitops-suspended", description = "confirm that Argo CD or Flux does not apply the old objects")
     boolean gitOpsSuspended;
 
-    @Option(names = "--password-secret", paramLabel = "NAME", description = "a Secret with the password of elastic in the key password")
+    @Option(
+            names = "--password-secret",
+            paramLabel = "NAME",
+            description = "a Secret with the password of elastic in the key password")
     String passwordSecret;
 
-    @Option(names = "--http-ca", paramLabel = "FILE", description = "the certificate of the old nodes or of their authority, in PEM format")
+    @Option(
+            names = "--http-ca",
+            paramLabel = "FILE",
+            description = "the certificate of the old nodes or of their authority, in PEM format")
     String httpCa;
 
     @Option(names = "--timeout", paramLabel = "MINUTES", description = "stop if one wait lasts longer; default: 30")
@@ -73,7 +88,10 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--context", paramLabel = "NAME", description = "the context of the kubeconfig")
     String context;
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "show this help")
     boolean help;
 
     private final Terminal terminal;
@@ -93,32 +111,50 @@ final class TakeoverCommand implements Callable<Integer> {
         if (namespace != null && !namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
             throw new InvalidInputException("--namespace: " + namespace + " is not the name of a namespace");
         }
-        Optional<String> trust = Optional.ofNullable(httpCa).map(name -> TextFile.read(name, 1).text());
+        Optional<String> trust =
+                Optional.ofNullable(httpCa).map(name -> TextFile.read(name, 1).text());
         if (trust.filter(pem -> PemBlocks.of(pem).isEmpty()).isPresent()) {
             throw new InvalidInputException("--http-ca: " + httpCa + " has no certificate in PEM format");
         }
         if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
             throw new InvalidInputException("--kubeconfig: " + kubeconfig + " cannot be read");
         }
-        Choices choices = new Choices(fullStop, withoutSnapshot, acceptChanges, gitOpsSuspended,
-                Optional.ofNullable(file).map(this::resource), Optional.ofNullable(passwordSecret), trust);
+        Choices choices = new Choices(
+                fullStop,
+                withoutSnapshot,
+                acceptChanges,
+                gitOpsSuspended,
+                Optional.ofNullable(file).map(this::resource),
+                Optional.ofNullable(passwordSecret),
+                trust);
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
-        return new UserCluster(Optional.ofNullable(kubeconfig), Optional.ofNullable(context), Optional.ofNullable(namespace))
-                .run(new TakeoverRequest(Optional.ofNullable(source), mode, rollback, Duration.ofMinutes(minutes), choices), terminal.out(), terminal.err())
-                .exitCode();
+            return new UserCluster(
+                            Optional.ofNullable(kubeconfig),
+                            Optional.ofNullable(context),
+                            Optional.ofNullable(namespace))
+                    .run(
+                            new TakeoverRequest(
+                                    Optional.ofNullable(source), mode, rollback, Duration.ofMinutes(minutes), choices),
+                            terminal.out(),
+                            terminal.err())
+                    .exitCode();
         } catch (UserCluster.InvalidKubeconfigException e) {
             throw new InvalidInputException(e.getMessage());
         }
     }
 
     private ObjectNode resource(String name) {
-        List<ObjectNode> clusters = new ManifestFiles(List.of(name), terminal.in()).documents().stream()
-                .filter(document -> document.path("kind").asText().equals("ElasticCluster"))
-                .map(ObjectNode.class::cast)
-                .toList();
-        if (clusters.size() != 1 || !clusters.getFirst().at("/metadata/name").isTextual() || !clusters.getFirst().at("/spec/nodePools").isArray()) {
-            throw new InvalidInputException("--file: " + name + " must have one ElasticCluster with metadata.name and spec.nodePools");
+        List<ObjectNode> clusters = new ManifestFiles(List.of(name), terminal.in())
+                .documents().stream()
+                        .filter(document -> document.path("kind").asText().equals("ElasticCluster"))
+                        .map(ObjectNode.class::cast)
+                        .toList();
+        if (clusters.size() != 1
+                || !clusters.getFirst().at("/metadata/name").isTextual()
+                || !clusters.getFirst().at("/spec/nodePools").isArray()) {
+            throw new InvalidInputException(
+                    "--file: " + name + " must have one ElasticCluster with metadata.name and spec.nodePools");
         }
         return clusters.getFirst();
     }

@@ -1,9 +1,8 @@
 package dev.shardwright.takeover;
 
+import dev.shardwright.convert.Conversion;
 import dev.shardwright.convert.Converter;
 import dev.shardwright.convert.InvalidManifestException;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.convert.Conversion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.takeover.access.KubernetesFailure;
@@ -28,32 +27,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /** Checks a source, and stores what a takeover needs. The record is written last: with it, the takeover has begun. */
 record Beginning(Observer observer, Time time, TakeoverRequest request, Output output) {
 
     /** Empty if the takeover has begun. */
     Optional<Ending> of(Source source, Namespace namespace) {
         Preflight preflight = Preflight.of(survey(source, namespace));
-        if (request.mode() == TakeoverRequest.Mode.PRINT_RESOURCE && preflight.record().isPresent()) {
+        if (request.mode() == TakeoverRequest.Mode.PRINT_RESOURCE
+                && preflight.record().isPresent()) {
             output.resource(preflight.record().get());
             return Optional.of(Ending.DONE);
         }
         Findings findings = preflight.findings();
         Rights.missingForWriting(observer.kubernetes()).forEach(findings::obstacle);
         if (observer.kubernetes().hasOperator().equals(Optional.of(false))) {
-            findings.obstacle("The operator does not run: no replica holds the Lease shardwright-operator. Install it first.");
+            findings.obstacle(
+                    "The operator does not run: no replica holds the Lease shardwright-operator. Install it first.");
         }
         preflight.record().ifPresent(record -> validate(record, findings));
 
-        output.line("Source: " + source + ", " + source.sets().stream().mapToInt(NodeSet::replicas).sum() + " nodes in namespace " + namespace.name());
+        output.line("Source: " + source + ", "
+                + source.sets().stream().mapToInt(NodeSet::replicas).sum() + " nodes in namespace " + namespace.name());
         output.list("Notes", findings.notes());
         output.list("Changes", findings.changes());
         if (request.mode() == TakeoverRequest.Mode.DRY_RUN) {
-            preflight.record().ifPresent(record -> output.list("Steps", Stream.of(
-                            preflight.copies().stream().map(copy -> "Create " + copy).toList(),
-                            List.of("Record the takeover in ConfigMap " + TakeoverRecord.name(record.cluster())),
-                            Outline.steps(record))
-                    .flatMap(List::stream).toList()));
+            preflight
+                    .record()
+                    .ifPresent(record -> output.list(
+                            "Steps",
+                            Stream.of(
+                                            preflight.copies().stream()
+                                                    .map(copy -> "Create " + copy)
+                                                    .toList(),
+                                            List.of("Record the takeover in ConfigMap "
+                                                    + TakeoverRecord.name(record.cluster())),
+                                            Outline.steps(record))
+                                    .flatMap(List::stream)
+                                    .toList()));
         }
         if (!findings.obstacles().isEmpty()) {
             return Optional.of(output.refuse(findings.obstacles()));
@@ -70,7 +81,8 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
         Choices choices = request.choices();
         Optional<String> password = choices.password(source.front(namespace));
         Map<String, Login> pods = new LinkedHashMap<>();
-        source.sets().forEach(set -> set.podNames().forEach(pod -> pods.put(pod, Login.ofOld(set, password, choices.httpTrust()))));
+        source.sets().forEach(set -> set.podNames()
+                .forEach(pod -> pods.put(pod, Login.ofOld(set, password, choices.httpTrust()))));
         Observer.Contact contact = observer.contact(namespace, pods);
         return new Survey(
                 source,
@@ -106,7 +118,8 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
             if (e.isNotFound()) {
                 findings.obstacle("The kind ElasticCluster is not installed. Install the operator first.");
             } else if (!e.isOutdated()) { // that it exists is already reported
-                findings.obstacle("The API server refuses the ElasticCluster: " + e.getMessage() + ". Correct the output of --print-resource, and name it with --file.");
+                findings.obstacle("The API server refuses the ElasticCluster: " + e.getMessage()
+                        + ". Correct the output of --print-resource, and name it with --file.");
             }
         }
     }
@@ -114,13 +127,19 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
     private void store(Preflight preflight, Namespace namespace) {
         for (KubeObject copy : preflight.copies()) {
             Optional<KubeObject> earlier = namespace.get(copy.kind(), copy.name());
-            if (earlier.filter(existing -> existing.at("/data").equals(copy.at("/data"))).isEmpty()) {
-                observer.kubernetes().write(earlier.map(existing -> existing.with(json -> json.set("data", copy.at("/data")))).orElse(copy));
+            if (earlier.filter(existing -> existing.at("/data").equals(copy.at("/data")))
+                    .isEmpty()) {
+                observer.kubernetes()
+                        .write(earlier.map(existing -> existing.with(json -> json.set("data", copy.at("/data"))))
+                                .orElse(copy));
                 output.progress("Create " + copy);
             }
         }
         TakeoverRecord record = preflight.record().orElseThrow();
-        KubeObject stored = record.storedIn(KubeObject.of(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster()), Map.of(TakeoverRecord.LABEL, record.cluster())));
+        KubeObject stored = record.storedIn(KubeObject.of(
+                Kind.CONFIG_MAP,
+                TakeoverRecord.name(record.cluster()),
+                Map.of(TakeoverRecord.LABEL, record.cluster())));
         observer.kubernetes().write(stored);
         output.progress("Record the takeover in " + stored);
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.takeover;
 
-import java.util.HashMap;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
@@ -19,14 +18,15 @@ import dev.shardwright.takeover.plan.Situation;
 import dev.shardwright.takeover.plan.Step;
 import dev.shardwright.takeover.plan.TakeoverPlan;
 import dev.shardwright.takeover.plan.TakeoverRecord;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.NodeSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /** Observes both sides, does the next step, and repeats that. It remembers nothing that a step depends on. */
 final class Moving {
@@ -78,7 +78,8 @@ final class Moving {
             if (changed.plus(request.patience()).isBefore(time.now())) {
                 return output.stop("No progress for " + request.patience().toMinutes() + " minutes at: " + step.text());
             }
-            if (!(step instanceof Step.Blocked) && (!repeated || printed.plus(REMINDER).isBefore(time.now()))) {
+            if (!(step instanceof Step.Blocked)
+                    && (!repeated || printed.plus(REMINDER).isBefore(time.now()))) {
                 output.progress((step instanceof Step.Wait ? "Waiting for " : "") + step.text());
                 printed = time.now();
             }
@@ -99,7 +100,9 @@ final class Moving {
             if (step instanceof Step.Wait || step instanceof Step.Blocked || step instanceof Step.Finished) {
                 return step;
             }
-            boolean current = observer.kubernetes().get(Kind.CONFIG_MAP, TakeoverRecord.name(begun.cluster())).map(Moving::version)
+            boolean current = observer.kubernetes()
+                    .get(Kind.CONFIG_MAP, TakeoverRecord.name(begun.cluster()))
+                    .map(Moving::version)
                     .equals(planned.stored().map(Moving::version));
             return current && start.plus(OLDEST_OBSERVATION).isAfter(time.now())
                     ? execute(step, planned.api())
@@ -117,7 +120,10 @@ final class Moving {
     }
 
     private Namespace read() {
-        return observer.read(any -> begun.nodes().stream().filter(Node::keepsVolume).map(Node::volume).toList());
+        return observer.read(any -> begun.nodes().stream()
+                .filter(Node::keepsVolume)
+                .map(Node::volume)
+                .toList());
     }
 
     private Planned plan() {
@@ -128,9 +134,12 @@ final class Moving {
         if (record.isPresent()) {
             return plan(record.get(), namespace);
         }
-        Step end = stored.isEmpty() && begun.to() == Side.OLD && Cleanup.copies(namespace, begun.cluster()).isEmpty()
+        Step end = stored.isEmpty()
+                        && begun.to() == Side.OLD
+                        && Cleanup.copies(namespace, begun.cluster()).isEmpty()
                 ? new Step.Finished(Outline.afterRollback(begun))
-                : new Step.Blocked("Another run has changed the direction, or ConfigMap " + name + " was changed or deleted.");
+                : new Step.Blocked(
+                        "Another run has changed the direction, or ConfigMap " + name + " was changed or deleted.");
         return new Planned(end, stored, Optional.empty());
     }
 
@@ -142,18 +151,30 @@ final class Moving {
         // The nodes that have moved come first, because they do not stop again.
         for (Side side : List.of(record.to(), record.to().other())) {
             for (Node node : record.nodes()) {
-                bySet.computeIfAbsent(node.on(side).statefulSet(), name -> side == Side.NEW
-                        ? cluster.map(found -> Login.ofNew(found, namespace))
-                        : namespace.get(Kind.STATEFUL_SET, name)
-                                .flatMap(set -> NodeSet.of(set, namespace))
-                                .map(set -> Login.ofOld(set, password, request.choices().httpTrust())))
+                bySet.computeIfAbsent(
+                                node.on(side).statefulSet(),
+                                name -> side == Side.NEW
+                                        ? cluster.map(found -> Login.ofNew(found, namespace))
+                                        : namespace
+                                                .get(Kind.STATEFUL_SET, name)
+                                                .flatMap(set -> NodeSet.of(set, namespace))
+                                                .map(set -> Login.ofOld(
+                                                        set,
+                                                        password,
+                                                        request.choices().httpTrust())))
                         .ifPresent(login -> pods.put(node.on(side).pod(), login));
             }
         }
         Observer.Contact contact = observer.contact(namespace, pods);
-        Situation situation = new Situation(record, namespace, contact.reply(),
+        Situation situation = new Situation(
+                record,
+                namespace,
+                contact.reply(),
                 pod -> pods.containsKey(pod) ? observer.serials(namespace, pod, pods.get(pod)) : List.of());
-        return new Planned(TakeoverPlan.next(situation), namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())), contact.api());
+        return new Planned(
+                TakeoverPlan.next(situation),
+                namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())),
+                contact.api());
     }
 
     /** A flush only shortens the recovery, so its failure does not matter. */
@@ -161,18 +182,24 @@ final class Moving {
         if (step instanceof Step.RegisterRestart || step instanceof Step.HoldReplicas) {
             api.orElseThrow().flush();
         }
-        Reply<Done> reply = switch (step) {
-            case Step.Write write -> inKubernetes(() -> observer.kubernetes().write(write.object()));
-            case Step.Reroute write -> inKubernetes(() -> observer.kubernetes().write(write.object()));
-            case Step.Delete delete -> inKubernetes(() -> observer.kubernetes().delete(delete.object()));
-            case Step.RegisterRestart restart -> api.orElseThrow().registerRestart(restart.nodeId(), Leftovers.REASON);
-            case Step.ForgetShutdown shutdown -> api.orElseThrow().forgetShutdown(shutdown.nodeId());
-            case Step.HoldReplicas hold -> api.orElseThrow().setSetting(Leftovers.ALLOCATION, Leftovers.ONLY_PRIMARIES);
-            case Step.RemoveSettings settings -> api.orElseThrow().removeSettings(settings.keys());
-            case Step.ClearVotingExclusions clear -> api.orElseThrow().clearVotingExclusions();
-            case Step.RemoveDesiredNodes remove -> api.orElseThrow().removeDesiredNodes();
-            default -> throw new IllegalArgumentException("not a change: " + step.text());
-        };
+        Reply<Done> reply =
+                switch (step) {
+                    case Step.Write write ->
+                        inKubernetes(() -> observer.kubernetes().write(write.object()));
+                    case Step.Reroute write ->
+                        inKubernetes(() -> observer.kubernetes().write(write.object()));
+                    case Step.Delete delete ->
+                        inKubernetes(() -> observer.kubernetes().delete(delete.object()));
+                    case Step.RegisterRestart restart ->
+                        api.orElseThrow().registerRestart(restart.nodeId(), Leftovers.REASON);
+                    case Step.ForgetShutdown shutdown -> api.orElseThrow().forgetShutdown(shutdown.nodeId());
+                    case Step.HoldReplicas hold ->
+                        api.orElseThrow().setSetting(Leftovers.ALLOCATION, Leftovers.ONLY_PRIMARIES);
+                    case Step.RemoveSettings settings -> api.orElseThrow().removeSettings(settings.keys());
+                    case Step.ClearVotingExclusions clear -> api.orElseThrow().clearVotingExclusions();
+                    case Step.RemoveDesiredNodes remove -> api.orElseThrow().removeDesiredNodes();
+                    default -> throw new IllegalArgumentException("not a change: " + step.text());
+                };
         return reply instanceof Reply.Failure<Done> failure
                 ? new Step.Wait("Elasticsearch to accept the step \"" + step.text() + "\": " + failure.message())
                 : step;

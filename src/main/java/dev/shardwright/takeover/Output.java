@@ -1,11 +1,12 @@
 package dev.shardwright.takeover;
 
-import java.time.temporal.ChronoUnit;
 import dev.shardwright.takeover.access.Time;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+
 /** What the command prints. Failures go to the second stream. */
 record Output(PrintStream out, PrintStream err, Time time) {
     void line(String text) {

@@ -5,6 +5,7 @@ import dev.shardwright.takeover.objects.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 /** The rights that the user needs. */
 final class Rights {
     private Rights() {}
@@ -24,12 +25,15 @@ final class Rights {
         List<String> missing = new ArrayList<>();
         Stream.of(Kind.CLUSTER, Kind.CLAIM, Kind.SECRET, Kind.CONFIG_MAP)
                 .forEach(kind -> need(kubernetes, kind, kind.plural(), missing, "get", "create", "update", "delete"));
-        Stream.of(Kind.STATEFUL_SET, Kind.POD, Kind.SERVICE, Kind.VOLUME).forEach(kind -> need(kubernetes, kind, kind.plural(), missing, "update"));
+        Stream.of(Kind.STATEFUL_SET, Kind.POD, Kind.SERVICE, Kind.VOLUME)
+                .forEach(kind -> need(kubernetes, kind, kind.plural(), missing, "update"));
         return missing;
     }
 
     private static void need(Kubernetes kubernetes, Kind kind, String resource, List<String> missing, String... verbs) {
-        List<String> refused = Stream.of(verbs).filter(verb -> !kubernetes.may(verb, kind, resource)).toList();
+        List<String> refused = Stream.of(verbs)
+                .filter(verb -> !kubernetes.may(verb, kind, resource))
+                .toList();
         if (!refused.isEmpty()) {
             missing.add("You may not " + String.join(", ", refused) + " " + resource + ". Ask an administrator for a "
                     + (kind == Kind.VOLUME ? "ClusterRole" : "Role") + " with this right.");

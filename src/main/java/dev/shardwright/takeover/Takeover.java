@@ -1,8 +1,6 @@
 package dev.shardwright.takeover;
 
-import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.convert.Conversion;
+import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.Time;
@@ -13,6 +11,8 @@ import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.Outline;
 import dev.shardwright.takeover.plan.Side;
 import dev.shardwright.takeover.plan.TakeoverRecord;
+import dev.shardwright.takeover.plan.TakeoverRecord.Phase;
+import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import dev.shardwright.takeover.source.Source;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -20,10 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import dev.shardwright.takeover.TakeoverRequest.Mode;
-import dev.shardwright.takeover.plan.TakeoverRecord.Phase;
 
 /** Finds out whether a takeover begins, continues or turns, and runs it. */
 public final class Takeover {
@@ -50,10 +47,13 @@ public final class Takeover {
         try {
             List<String> missing = Rights.missingForReading(observer.kubernetes());
             if (!missing.isEmpty()) {
-                return output.refuse(Stream.concat(missing.stream(), Rights.missingForWriting(observer.kubernetes()).stream()).toList());
+                return output.refuse(
+                        Stream.concat(missing.stream(), Rights.missingForWriting(observer.kubernetes()).stream())
+                                .toList());
             }
         } catch (KubernetesFailure e) {
-            return output.refuse(List.of("Kubernetes cannot be used: " + e.getMessage() + ". Check --kubeconfig and --context."));
+            return output.refuse(
+                    List.of("Kubernetes cannot be used: " + e.getMessage() + ". Check --kubeconfig and --context."));
         }
         for (int attempt = 1; ; attempt++) {
             try {
@@ -70,8 +70,14 @@ public final class Takeover {
     }
 
     private static Collection<String> volumesOfSources(Namespace namespace) {
-        return Source.in(namespace).stream().flatMap(source -> source.sets().stream())
-                .flatMap(set -> set.podNames().stream().flatMap(pod -> set.claimTemplate().flatMap(template -> namespace.get(Kind.CLAIM, template + "-" + pod)).stream()))
+        return Source.in(namespace).stream()
+                .flatMap(source -> source.sets().stream())
+                .flatMap(
+                        set -> set.podNames().stream()
+                                .flatMap(pod -> set
+                                        .claimTemplate()
+                                        .flatMap(template -> namespace.get(Kind.CLAIM, template + "-" + pod))
+                                        .stream()))
                 .map(claim -> claim.text("/spec/volumeName"))
                 .filter(name -> !name.isEmpty())
                 .toList();
@@ -80,29 +86,45 @@ public final class Takeover {
     /** Empty if it has written the record, which must be read again. */
     private Optional<Ending> decide(Namespace namespace) throws InterruptedException {
         List<TakeoverRecord> records = new ArrayList<>();
-        for (KubeObject stored : namespace.all(Kind.CONFIG_MAP).stream().filter(TakeoverRecord::isStoredIn).toList()) {
-            Optional<TakeoverRecord> record = TakeoverRecord.read(stored).filter(read -> TakeoverRecord.name(read.cluster()).equals(stored.name()));
+        for (KubeObject stored : namespace.all(Kind.CONFIG_MAP).stream()
+                .filter(TakeoverRecord::isStoredIn)
+                .toList()) {
+            Optional<TakeoverRecord> record = TakeoverRecord.read(stored)
+                    .filter(read -> TakeoverRecord.name(read.cluster()).equals(stored.name()));
             if (record.isEmpty()) {
-                return refuse(stored + " has a takeover that cannot be read. Use the version of the command that has begun it.");
+                return refuse(stored
+                        + " has a takeover that cannot be read. Use the version of the command that has begun it.");
             }
             records.add(record.get());
         }
         List<Source> sources = Source.in(namespace).stream()
-                .filter(source -> records.stream().noneMatch(record -> record.sourceKind() == source.kind() && record.sourceName().equals(source.name())))
+                .filter(source -> records.stream()
+                        .noneMatch(record -> record.sourceKind() == source.kind()
+                                && record.sourceName().equals(source.name())))
                 .toList();
-        List<TakeoverRecord> chosen = records.stream().filter(record -> isChosen(record.sourceName())).toList();
-        List<TakeoverRecord> open = chosen.stream().filter(record -> record.phase() != Phase.FINISHED).toList();
-        List<Source> fresh = sources.stream().filter(source -> isChosen(source.name())).toList();
+        List<TakeoverRecord> chosen =
+                records.stream().filter(record -> isChosen(record.sourceName())).toList();
+        List<TakeoverRecord> open = chosen.stream()
+                .filter(record -> record.phase() != Phase.FINISHED)
+                .toList();
+        List<Source> fresh =
+                sources.stream().filter(source -> isChosen(source.name())).toList();
 
         // A repeated command must not go on to the next cluster of the namespace.
         if (open.size() == 1 || (chosen.size() == 1 && fresh.isEmpty())) {
             return resume(open.isEmpty() ? chosen.getFirst() : open.getFirst(), namespace);
         }
-        List<String> names = Stream.concat(sources.stream().map(Source::name), records.stream().map(TakeoverRecord::sourceName)).sorted().toList();
+        List<String> names = Stream.concat(
+                        sources.stream().map(Source::name), records.stream().map(TakeoverRecord::sourceName))
+                .sorted()
+                .toList();
         if (chosen.size() + fresh.size() != 1) {
-            return refuse(names.isEmpty()
-                    ? "Namespace " + namespace.name() + " has no running cluster of ECK, Elastic's chart or Bitnami's chart. Check --namespace and --context."
-                    : "Choose a cluster of namespace " + namespace.name() + " with --source: " + String.join(", ", names) + ".");
+            return refuse(
+                    names.isEmpty()
+                            ? "Namespace " + namespace.name()
+                                    + " has no running cluster of ECK, Elastic's chart or Bitnami's chart. Check --namespace and --context."
+                            : "Choose a cluster of namespace " + namespace.name() + " with --source: "
+                                    + String.join(", ", names) + ".");
         }
         return request.rollback() ? Optional.of(removeCopies(namespace)) : beginning.of(fresh.getFirst(), namespace);
     }
@@ -113,7 +135,8 @@ public final class Takeover {
 
     /** A run that was killed before it wrote its record has left only these. */
     private Ending removeCopies(Namespace namespace) {
-        Stream.of(Kind.SECRET, Kind.CONFIG_MAP).flatMap(kind -> namespace.all(kind).stream())
+        Stream.of(Kind.SECRET, Kind.CONFIG_MAP)
+                .flatMap(kind -> namespace.all(kind).stream())
                 .flatMap(object -> Optional.ofNullable(object.labels().get(TakeoverRecord.LABEL)).stream())
                 .distinct()
                 .filter(cluster -> request.mode() == Mode.RUN && Cleanup.hasNotBegun(namespace, cluster))
@@ -133,11 +156,16 @@ public final class Takeover {
         }
         Side to = request.rollback() ? Side.OLD : Side.NEW;
         if (to != record.to() && record.phase() != Phase.MOVING) {
-            return refuse(request.rollback()
-                    ? "All nodes have moved to ElasticCluster " + record.cluster() + ", so there is no way back."
-                    : "A rollback is almost finished. Run takeover --rollback to its end first.");
+            return refuse(
+                    request.rollback()
+                            ? "All nodes have moved to ElasticCluster " + record.cluster()
+                                    + ", so there is no way back."
+                            : "A rollback is almost finished. Run takeover --rollback to its end first.");
         }
-        if (request.choices().fullStop() && !record.fullStop() && !request.rollback() && record.phase() == Phase.MOVING) {
+        if (request.choices().fullStop()
+                && !record.fullStop()
+                && !request.rollback()
+                && record.phase() == Phase.MOVING) {
             return refuse("A rolling takeover is in progress. Continue without --full-stop, or run --rollback first.");
         }
         TakeoverRecord wanted = TakeoverRecordBuilder.builder(record)
@@ -151,7 +179,10 @@ public final class Takeover {
             return Optional.of(Ending.DONE);
         }
         if (!wanted.equals(record)) {
-            observer.kubernetes().write(wanted.storedIn(namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())).orElseThrow()));
+            observer.kubernetes()
+                    .write(wanted.storedIn(namespace
+                            .get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster()))
+                            .orElseThrow()));
             output.progress("Record that the nodes move " + (to == Side.OLD ? "back" : "to the operator"));
             time.sleep(TURN);
         }

@@ -1,7 +1,5 @@
 package dev.shardwright.takeover;
 
-import java.io.Serial;
-import dev.shardwright.convert.Converter;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.PortForwards;
@@ -10,21 +8,27 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.PrintStream;
+import java.io.Serial;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+
 /** Runs a takeover in the Kubernetes cluster of the user's kubeconfig. */
 public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
     /** The libraries warn about each port-forward that ends with its pod. Without a reference, the level is lost. */
-    private static final List<Logger> LIBRARIES = Stream.of("io.fabric8", "io.vertx", "io.netty").map(Logger::getLogger).toList();
+    private static final List<Logger> LIBRARIES = Stream.of("io.fabric8", "io.vertx", "io.netty")
+            .map(Logger::getLogger)
+            .toList();
 
     public Ending run(TakeoverRequest request, PrintStream out, PrintStream err) throws InterruptedException {
         LIBRARIES.forEach(logger -> logger.setLevel(Level.OFF));
         try (KubernetesClient client = connect()) {
-            String name = namespace.or(() -> Optional.ofNullable(client.getNamespace())).orElse("default");
+            String name = namespace
+                    .or(() -> Optional.ofNullable(client.getNamespace()))
+                    .orElse("default");
             try (PortForwards forwards = new PortForwards(client, name)) {
                 Observer observer = new Observer(new ClientKubernetes(client, name), forwards);
                 return new Takeover(observer, Time.REAL, request, out, err).run();
@@ -37,10 +41,13 @@ public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, O
         Config config;
         try {
             config = kubeconfig.isPresent()
-                    ? Config.fromKubeconfig(context.orElse(null), kubeconfig.get().toFile())
+                    ? Config.fromKubeconfig(
+                            context.orElse(null), kubeconfig.get().toFile())
                     : Config.autoConfigure(context.orElse(null));
         } catch (RuntimeException e) {
-            throw new InvalidKubeconfigException("the kubeconfig " + kubeconfig.map(file -> file + " ").orElse("") + "cannot be read: check it with kubectl config view");
+            throw new InvalidKubeconfigException(
+                    "the kubeconfig " + kubeconfig.map(file -> file + " ").orElse("")
+                            + "cannot be read: check it with kubectl config view");
         }
         Optional<String> used = Optional.ofNullable(config.getCurrentContext()).map(current -> current.getName());
         if (context.isPresent() && !context.equals(used)) {

@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.HttpTakeover;
 import dev.shardwright.elasticsearch.target.Authentication;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @DisplayName("the requests of a takeover")
 class HttpTakeoverTest {
     private TestServer server;
@@ -23,7 +25,8 @@ class HttpTakeoverTest {
     @BeforeEach
     void connect() throws IOException {
         server = TestServer.plain();
-        api = new HttpTakeover(new Target(List.of(server.endpoint("node")), false, new Authentication.None(), new Trust.Public(), ""));
+        api = new HttpTakeover(
+                new Target(List.of(server.endpoint("node")), false, new Authentication.None(), new Trust.Public(), ""));
     }
 
     @AfterEach
@@ -35,7 +38,8 @@ class HttpTakeoverTest {
     @Test
     @DisplayName("an empty answer gives no facts, no inventory and no users")
     void emptyAnswers() {
-        assertThat(List.of(api.facts(), api.inventory(), api.reservedUsers())).allMatch(reply -> reply.asOptional().isEmpty());
+        assertThat(List.of(api.facts(), api.inventory(), api.reservedUsers()))
+                .allMatch(reply -> reply.asOptional().isEmpty());
     }
 
     @Test
@@ -64,7 +68,10 @@ class HttpTakeoverTest {
         server.answers(200, "{\"acknowledged\": true}");
         api.setSetting("a", "b");
         api.removeSettings(List.of("a"));
-        assertThat(server.sent()).map(request -> request.substring(request.indexOf('{')))
-                .containsExactly("{\"persistent\":{\"a\":\"b\"},\"transient\":{\"a\":null}}", "{\"persistent\":{\"a\":null},\"transient\":{\"a\":null}}");
+        assertThat(server.sent())
+                .map(request -> request.substring(request.indexOf('{')))
+                .containsExactly(
+                        "{\"persistent\":{\"a\":\"b\"},\"transient\":{\"a\":null}}",
+                        "{\"persistent\":{\"a\":null},\"transient\":{\"a\":null}}");
     }
 }

@@ -12,33 +12,53 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** The controllers of Kubernetes, after their source, and the operator as it behaves under spec.takeover. */
 record Controllers(FakeKubernetes api) {
     List<Runnable> all() {
-        return List.of(this::operator, this::statefulSets, this::bindClaims, this::reclaimVolumes, this::kubelet, this::collectGarbage);
+        return List.of(
+                this::operator,
+                this::statefulSets,
+                this::bindClaims,
+                this::reclaimVolumes,
+                this::kubelet,
+                this::collectGarbage);
     }
 
     static KubeObject owned(KubeObject object, KubeObject owner) {
-        return object.with(json -> json.withObject("/metadata").putArray("ownerReferences").addObject()
-                .put("kind", owner.kind().toString()).put("name", owner.name()).put("uid", owner.uid()));
+        return object.with(json -> json.withObject("/metadata")
+                .putArray("ownerReferences")
+                .addObject()
+                .put("kind", owner.kind().toString())
+                .put("name", owner.name())
+                .put("uid", owner.uid()));
     }
 
     private void operator() {
         for (KubeObject cluster : api.operatorRuns ? api.all(Kind.CLUSTER) : List.<KubeObject>of()) {
             String name = cluster.name();
-            create(owned(KubeObject.of(Kind.SECRET, Names.transportAuthority(name), Map.of()), cluster).withData("ca.crt", Fixture.NEW_AUTHORITY.certificatePem()));
-            create(owned(KubeObject.of(Kind.SECRET, Names.elasticUser(name), Map.of()), cluster).withData("password", "generated"));
+            create(owned(KubeObject.of(Kind.SECRET, Names.transportAuthority(name), Map.of()), cluster)
+                    .withData("ca.crt", Fixture.NEW_AUTHORITY.certificatePem()));
+            create(owned(KubeObject.of(Kind.SECRET, Names.elasticUser(name), Map.of()), cluster)
+                    .withData("password", "generated"));
             for (JsonNode pool : cluster.at("/spec/nodePools")) {
                 String set = Names.statefulSet(name, pool.path("name").asText());
-                Map<String, String> labels = Labels.selector(name, pool.path("name").asText());
+                Map<String, String> labels =
+                        Labels.selector(name, pool.path("name").asText());
                 int replicas = (int) IntStream.range(0, pool.path("replicas").asInt())
-                        .takeWhile(ordinal -> api.find(Kind.CLAIM, Names.claim(set + "-" + ordinal)).isPresent())
+                        .takeWhile(ordinal -> api.find(Kind.CLAIM, Names.claim(set + "-" + ordinal))
+                                .isPresent())
                         .count();
-                create(owned(KubeObject.of(Kind.STATEFUL_SET, set, labels), cluster).with(json -> {
-                    json.withObject("/spec/template/metadata").set("labels", Json.of(labels));
-                    json.withArray("/spec/volumeClaimTemplates").addObject().putObject("metadata").put("name", Names.DATA_VOLUME);
-                }));
-                api.edit(Kind.STATEFUL_SET, set, json -> json.withObject("/spec").put("replicas", replicas));
+                create(owned(KubeObject.of(Kind.STATEFUL_SET, set, labels), cluster)
+                        .with(json -> {
+                            json.withObject("/spec/template/metadata").set("labels", Json.of(labels));
+                            json.withArray("/spec/volumeClaimTemplates")
+                                    .addObject()
+                                    .putObject("metadata")
+                                    .put("name", Names.DATA_VOLUME);
+                        }));
+                api.edit(
+                        Kind.STATEFUL_SET, set, json -> json.withObject("/spec").put("replicas", replicas));
             }
             observe(cluster);
         }
@@ -50,15 +70,22 @@ record Controllers(FakeKubernetes api) {
             for (int ordinal = 0; ordinal < replicas; ordinal++) {
                 String pod = set.name() + "-" + ordinal;
                 String claim = set.text("/spec/volumeClaimTemplates/0/metadata/name") + "-" + pod;
-                create(KubeObject.of(Kind.CLAIM, claim, Map.of()).with(json -> json.withObject("/spec/resources/requests").put("storage", "1Gi")));
-                create(owned(KubeObject.of(Kind.POD, pod, Json.texts(set.at("/spec/template/metadata/labels"))), set).with(json -> {
-                    json.withArray("/spec/volumes").addObject().putObject("persistentVolumeClaim").put("claimName", claim);
-                    json.withObject("/status").put("phase", "Pending");
-                }));
+                create(KubeObject.of(Kind.CLAIM, claim, Map.of())
+                        .with(json ->
+                                json.withObject("/spec/resources/requests").put("storage", "1Gi")));
+                create(owned(KubeObject.of(Kind.POD, pod, Json.texts(set.at("/spec/template/metadata/labels"))), set)
+                        .with(json -> {
+                            json.withArray("/spec/volumes")
+                                    .addObject()
+                                    .putObject("persistentVolumeClaim")
+                                    .put("claimName", claim);
+                            json.withObject("/status").put("phase", "Pending");
+                        }));
             }
             api.all(Kind.POD).stream()
                     .filter(pod -> pod.text("/metadata/ownerReferences/0/uid").equals(set.uid()))
-                    .filter(pod -> Integer.parseInt(pod.name().substring(set.name().length() + 1)) >= replicas)
+                    .filter(pod ->
+                            Integer.parseInt(pod.name().substring(set.name().length() + 1)) >= replicas)
                     .forEach(this::terminate);
             observe(api.put(set.with(json -> json.withObject("/status").put("updatedReplicas", replicas))));
         }
@@ -73,15 +100,24 @@ record Controllers(FakeKubernetes api) {
         for (KubeObject claim : api.all(Kind.CLAIM)) {
             String name = claim.at("/spec/volumeName").asText("pv-" + claim.uid());
             if (!claim.at("/spec").has("volumeName")) {
-                create(KubeObject.of(Kind.VOLUME, name, Map.of()).with(json -> json.withObject("/spec").put("persistentVolumeReclaimPolicy", "Delete").putArray("accessModes").add("ReadWriteOnce")));
+                create(KubeObject.of(Kind.VOLUME, name, Map.of()).with(json -> json.withObject("/spec")
+                        .put("persistentVolumeReclaimPolicy", "Delete")
+                        .putArray("accessModes")
+                        .add("ReadWriteOnce")));
             }
             boolean wasBound = Set.of("Bound", "Lost").contains(claim.text("/status/phase"));
-            boolean binds = api.find(Kind.VOLUME, name).filter(volume -> !volume.at("/spec").has("claimRef")
-                    || volume.text("/spec/claimRef/uid").equals(claim.uid())
-                    || (!wasBound && volume.text("/spec/claimRef/uid").isEmpty() && volume.text("/spec/claimRef/name").equals(claim.name())))
+            boolean binds = api.find(Kind.VOLUME, name)
+                    .filter(volume -> !volume.at("/spec").has("claimRef")
+                            || volume.text("/spec/claimRef/uid").equals(claim.uid())
+                            || (!wasBound
+                                    && volume.text("/spec/claimRef/uid").isEmpty()
+                                    && volume.text("/spec/claimRef/name").equals(claim.name())))
                     .isPresent();
             if (binds) {
-                api.edit(Kind.VOLUME, name, json -> json.withObject("/spec/claimRef").put("namespace", Fixture.NAMESPACE).put("name", claim.name()).put("uid", claim.uid()));
+                api.edit(Kind.VOLUME, name, json -> json.withObject("/spec/claimRef")
+                        .put("namespace", Fixture.NAMESPACE)
+                        .put("name", claim.name())
+                        .put("uid", claim.uid()));
             }
             api.put(claim.with(json -> {
                 json.withObject("/spec").put("volumeName", name);
@@ -93,9 +129,11 @@ record Controllers(FakeKubernetes api) {
     private void reclaimVolumes() {
         for (KubeObject volume : api.all(Kind.VOLUME)) {
             String uid = volume.text("/spec/claimRef/uid");
-            boolean bound = api.all(Kind.CLAIM).stream().anyMatch(claim -> claim.uid().equals(uid));
+            boolean bound =
+                    api.all(Kind.CLAIM).stream().anyMatch(claim -> claim.uid().equals(uid));
             String phase = uid.isEmpty() ? "Available" : bound ? "Bound" : "Released";
-            if (phase.equals("Released") && volume.text("/spec/persistentVolumeReclaimPolicy").equals("Delete")) {
+            if (phase.equals("Released")
+                    && volume.text("/spec/persistentVolumeReclaimPolicy").equals("Delete")) {
                 api.remove(volume);
             } else {
                 api.put(volume.with(json -> json.withObject("/status").put("phase", phase)));
@@ -111,22 +149,29 @@ record Controllers(FakeKubernetes api) {
             } else if (pod.text("/status/phase").equals("Pending")) {
                 api.find(Kind.CLAIM, pod.text("/spec/volumes/0/persistentVolumeClaim/claimName"))
                         .filter(claim -> claim.text("/status/phase").equals("Bound"))
-                        .flatMap(claim -> api.find(Kind.VOLUME, claim.text("/spec/volumeName")).filter(volume -> volume.text("/spec/claimRef/uid").equals(claim.uid())))
-                        .ifPresent(volume -> api.put(pod.with(json -> json.withObject("/status").put("phase", "Running").put("mounted", volume.name()))));
+                        .flatMap(claim -> api.find(Kind.VOLUME, claim.text("/spec/volumeName"))
+                                .filter(volume ->
+                                        volume.text("/spec/claimRef/uid").equals(claim.uid())))
+                        .ifPresent(volume -> api.put(pod.with(json -> json.withObject("/status")
+                                .put("phase", "Running")
+                                .put("mounted", volume.name()))));
             }
         }
     }
 
     private void collectGarbage() {
-        List<KubeObject> all = Stream.of(Kind.values()).flatMap(kind -> api.all(kind).stream()).toList();
+        List<KubeObject> all =
+                Stream.of(Kind.values()).flatMap(kind -> api.all(kind).stream()).toList();
         Set<String> uids = all.stream().map(KubeObject::uid).collect(Collectors.toSet());
         all.stream()
-                .filter(object -> !object.at("/metadata/ownerReferences").isEmpty() && !uids.contains(object.text("/metadata/ownerReferences/0/uid")))
+                .filter(object -> !object.at("/metadata/ownerReferences").isEmpty()
+                        && !uids.contains(object.text("/metadata/ownerReferences/0/uid")))
                 .forEach(api::remove);
     }
 
     private void observe(KubeObject object) {
-        api.put(object.with(json -> json.withObject("/status").set("observedGeneration", object.at("/metadata/generation"))));
+        api.put(object.with(
+                json -> json.withObject("/status").set("observedGeneration", object.at("/metadata/generation"))));
     }
 
     private void create(KubeObject object) {

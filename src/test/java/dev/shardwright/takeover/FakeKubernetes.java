@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+
 /** An API server that stores objects, with versions, generations and preconditions. */
 final class FakeKubernetes implements Kubernetes {
     private final Map<Kind, Map<String, KubeObject>> objects = new HashMap<>();
@@ -46,7 +47,9 @@ final class FakeKubernetes implements Kubernetes {
         if (old.equals(Optional.of(object))) {
             return object;
         }
-        long generation = old.map(known -> known.at("/metadata/generation").asLong() + (known.at("/spec").equals(object.at("/spec")) ? 0 : 1)).orElse(1L);
+        long generation = old.map(known -> known.at("/metadata/generation").asLong()
+                        + (known.at("/spec").equals(object.at("/spec")) ? 0 : 1))
+                .orElse(1L);
         version++;
         KubeObject stored = object.with(json -> json.withObject("/metadata")
                 .put("resourceVersion", String.valueOf(version))
@@ -102,7 +105,9 @@ final class FakeKubernetes implements Kubernetes {
     }
 
     private void requireVersion(KubeObject object) {
-        String stored = find(object.kind(), object.name()).map(known -> known.text("/metadata/resourceVersion")).orElse("");
+        String stored = find(object.kind(), object.name())
+                .map(known -> known.text("/metadata/resourceVersion"))
+                .orElse("");
         if (!stored.equals(object.text("/metadata/resourceVersion"))) {
             throw new KubernetesFailure(stored.isEmpty() ? 404 : 409, object + " has changed");
         }

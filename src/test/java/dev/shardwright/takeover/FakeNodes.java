@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
+import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
@@ -28,7 +29,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 
 /** Elasticsearch in the running pods. A node has the ID of its volume, and each pair of data nodes shares a shard. */
 final class FakeNodes implements TakeoverApi {
@@ -65,7 +65,9 @@ final class FakeNodes implements TakeoverApi {
     }
 
     List<KubeObject> running() {
-        return api.all(Kind.POD).stream().filter(pod -> pod.text("/status/phase").equals("Running")).toList();
+        return api.all(Kind.POD).stream()
+                .filter(pod -> pod.text("/status/phase").equals("Running"))
+                .toList();
     }
 
     /** A master notices at once that a process has ended. */
@@ -93,20 +95,30 @@ final class FakeNodes implements TakeoverApi {
             if (!isNew(pod) || (newNodesJoin && (!mixed || (oldNodesTrustNew && newNodesTrustOld())))) {
                 members.put(id, pod.name());
             }
-            boolean ready = hasMaster() && members.containsKey(id) && !(shutdowns.containsKey(id) && (isNew(pod) || fixture == Fixture.ECK));
-            api.put(pod.with(json -> json.withObject("/status").putArray("conditions").addObject().put("type", "Ready").put("status", ready ? "True" : "False")));
+            boolean ready = hasMaster()
+                    && members.containsKey(id)
+                    && !(shutdowns.containsKey(id) && (isNew(pod) || fixture == Fixture.ECK));
+            api.put(pod.with(json -> json.withObject("/status")
+                    .putArray("conditions")
+                    .addObject()
+                    .put("type", "Ready")
+                    .put("status", ready ? "True" : "False")));
         }
         String secret = fixture == Fixture.ECK ? "shop-es-default-es-transport-certs" : "elasticsearch-master-certs";
         oldNodesTrustNew = reloads && has(secret, Fixture.NEW_AUTHORITY);
     }
 
     private boolean newNodesTrustOld() {
-        return api.all(Kind.CLUSTER).stream().flatMap(cluster -> cluster.at("/spec/transport").findValuesAsText("secretName").stream())
+        return api.all(Kind.CLUSTER).stream()
+                .flatMap(cluster -> cluster.at("/spec/transport").findValuesAsText("secretName").stream())
                 .anyMatch(secret -> has(secret, Fixture.OLD_AUTHORITY));
     }
 
     private boolean has(String secret, CertificateAuthority authority) {
-        return api.find(Kind.SECRET, secret).flatMap(found -> found.data("ca.crt")).orElse("").contains(authority.certificatePem().strip());
+        return api.find(Kind.SECRET, secret)
+                .flatMap(found -> found.data("ca.crt"))
+                .orElse("")
+                .contains(authority.certificatePem().strip());
     }
 
     private boolean holdsReplicas() {
@@ -114,7 +126,9 @@ final class FakeNodes implements TakeoverApi {
     }
 
     private List<String> voters() {
-        return roles.keySet().stream().filter(id -> roles.get(id).contains("master")).toList();
+        return roles.keySet().stream()
+                .filter(id -> roles.get(id).contains("master"))
+                .toList();
     }
 
     boolean hasMaster() {
@@ -126,20 +140,39 @@ final class FakeNodes implements TakeoverApi {
         if (!hasMaster() || !answers) {
             return Reply.failure(FailureKind.NO_MASTER, "No master is elected.");
         }
-        List<String> data = roles.keySet().stream().filter(id -> Roles.holdShards(roles.get(id))).toList();
+        List<String> data = roles.keySet().stream()
+                .filter(id -> Roles.holdShards(roles.get(id)))
+                .toList();
         List<ShardCopy> shards = new ArrayList<>(moreShards);
         for (int shard = 0; shard < data.size(); shard++) {
             for (String id : List.of(data.get(shard), data.get((shard + 1) % data.size()))) {
                 boolean started = recovered.contains(id);
-                shards.add(new ShardCopy("orders", shard, id.equals(data.get(shard)), started ? ShardCopy.State.STARTED : ShardCopy.State.UNASSIGNED,
-                        Optional.ofNullable(started ? members.get(id) : null), Optional.empty(), Optional.empty()));
+                shards.add(new ShardCopy(
+                        "orders",
+                        shard,
+                        id.equals(data.get(shard)),
+                        started ? ShardCopy.State.STARTED : ShardCopy.State.UNASSIGNED,
+                        Optional.ofNullable(started ? members.get(id) : null),
+                        Optional.empty(),
+                        Optional.empty()));
             }
         }
-        List<Member> nodes = members.keySet().stream().map(id -> new Member(id, id, members.get(id), roles.get(id), Map.of())).toList();
+        List<Member> nodes = members.keySet().stream()
+                .map(id -> new Member(id, id, members.get(id), roles.get(id), Map.of()))
+                .toList();
         return Reply.answer(new ClusterFacts(
-                new ClusterView(fixture.clusterName, Optional.of(UUID), true, Optional.empty(), nodes, voters(), List.copyOf(exclusions)),
+                new ClusterView(
+                        fixture.clusterName,
+                        Optional.of(UUID),
+                        true,
+                        Optional.empty(),
+                        nodes,
+                        voters(),
+                        List.copyOf(exclusions)),
                 shards,
-                shards.stream().allMatch(ShardCopy::isActive) ? ClusterHealth.Status.GREEN : ClusterHealth.Status.YELLOW,
+                shards.stream().allMatch(ShardCopy::isActive)
+                        ? ClusterHealth.Status.GREEN
+                        : ClusterHealth.Status.YELLOW,
                 new Shutdowns.Registered(List.copyOf(shutdowns.values())),
                 Map.copyOf(settings),
                 hasDesiredNodes));
@@ -147,7 +180,8 @@ final class FakeNodes implements TakeoverApi {
 
     @Override
     public Reply<ClusterInventory> inventory() {
-        Map<String, String> versions = members.values().stream().collect(Collectors.toMap(name -> name, name -> Fixture.VERSION));
+        Map<String, String> versions =
+                members.values().stream().collect(Collectors.toMap(name -> name, name -> Fixture.VERSION));
         return Reply.answer(new ClusterInventory(versions, Set.of(), List.of(), Set.of()));
     }
 
@@ -163,7 +197,10 @@ final class FakeNodes implements TakeoverApi {
 
     @Override
     public Reply<List<String>> certificateSerials() {
-        return Reply.answer(List.of(CertificateInfo.parse((oldNodesTrustNew ? Fixture.NEW_AUTHORITY : Fixture.OLD_AUTHORITY).certificatePem()).orElseThrow().serial()));
+        return Reply.answer(List.of(CertificateInfo.parse(
+                        (oldNodesTrustNew ? Fixture.NEW_AUTHORITY : Fixture.OLD_AUTHORITY).certificatePem())
+                .orElseThrow()
+                .serial()));
     }
 
     @Override

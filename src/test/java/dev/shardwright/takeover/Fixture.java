@@ -2,6 +2,7 @@ package dev.shardwright.takeover;
 
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.cluster.security.PasswordHash;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
@@ -17,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.shardwright.cluster.security.PasswordHash;
 
 /** The objects of the three sources, from the manifests of the end-to-end tests. */
 enum Fixture {
@@ -58,8 +58,10 @@ enum Fixture {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String filled = Pattern.compile("(?<![$])[$][{](\\w+)}").matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1)).replace("\n", "\\n")))
+        String filled = Pattern.compile("(?<![$])[$][{](\\w+)}")
+                .matcher(text)
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(value(found.group(1)).replace("\n", "\\n")))
                 .replace("$${", "${");
         return Stream.of(filled.split("(?m)^---$"))
                 .map(document -> Json.readYaml(document).orElseThrow())

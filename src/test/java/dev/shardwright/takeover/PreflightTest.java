@@ -1,15 +1,17 @@
 package dev.shardwright.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
-import dev.shardwright.takeover.Ending;
+import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.preflight.ChoicesBuilder;
 import java.time.Duration;
 import java.util.Map;
-import dev.shardwright.takeover.preflight.ChoicesBuilder;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,8 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.shardwright.takeover.TakeoverRequest.Mode;
 
 @DisplayName("the checks before a takeover")
 class PreflightTest {
@@ -38,7 +38,8 @@ class PreflightTest {
     }
 
     private static void add(World world, Kind kind, String name, String yaml) {
-        world.api.put(KubeObject.of(kind, name, Map.of()).with(json -> json.setAll(Json.readYaml(yaml).orElseThrow())));
+        world.api.put(KubeObject.of(kind, name, Map.of())
+                .with(json -> json.setAll(Json.readYaml(yaml).orElseThrow())));
     }
 
     private static void editSet(World world, Consumer<ObjectNode> change) {
@@ -46,43 +47,113 @@ class PreflightTest {
     }
 
     private static void setVariable(World world, String name, String value) {
-        editSet(world, json -> ((ObjectNode) Json.entry(json.at("/spec/template/spec/containers/0/env"), "name", name)).put("value", value));
+        editSet(world, json -> ((ObjectNode) Json.entry(json.at("/spec/template/spec/containers/0/env"), "name", name))
+                .put("value", value));
     }
 
     static Stream<Case> obstacles() {
         return Stream.of(
-                new Case("You may not update persistentvolumes", world -> world.api.forbidden.add("update persistentvolumes")),
+                new Case(
+                        "You may not update persistentvolumes",
+                        world -> world.api.forbidden.add("update persistentvolumes")),
                 new Case("The operator does not run", world -> world.api.operatorRuns = false),
-                new Case("No successful snapshot", world -> world.nodes.snapshot = Optional.of(Fixture.START.minus(Duration.ofDays(2)))),
-                new Case("The indices single have shards with one copy", world -> world.nodes.moreShards.add(
-                        new ShardCopy("single", 0, true, ShardCopy.State.STARTED, Optional.of(SET + "-0"), Optional.empty(), Optional.empty()))),
-                new Case("The health is yellow", world -> world.nodes.moreShards.add(
-                        new ShardCopy("orders", 0, false, ShardCopy.State.UNASSIGNED, Optional.empty(), Optional.empty(), Optional.empty()))),
-                new Case("allocation.enable is not all", world -> world.nodes.settings.put("cluster.routing.allocation.enable", "none")),
-                new Case("moves shards away", world -> world.nodes.settings.put("cluster.routing.allocation.exclude._name", "elastic*-1")),
-                new Case("Allocation filters in the cluster settings", world -> world.nodes.settings.put("cluster.routing.allocation.include._ip", "10.*")),
-                new Case("is registered to shut down", world -> world.nodes.roles.keySet().stream().limit(1)
+                new Case(
+                        "No successful snapshot",
+                        world -> world.nodes.snapshot = Optional.of(Fixture.START.minus(Duration.ofDays(2)))),
+                new Case(
+                        "The indices single have shards with one copy",
+                        world -> world.nodes.moreShards.add(new ShardCopy(
+                                "single",
+                                0,
+                                true,
+                                ShardCopy.State.STARTED,
+                                Optional.of(SET + "-0"),
+                                Optional.empty(),
+                                Optional.empty()))),
+                new Case(
+                        "The health is yellow",
+                        world -> world.nodes.moreShards.add(new ShardCopy(
+                                "orders",
+                                0,
+                                false,
+                                ShardCopy.State.UNASSIGNED,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))),
+                new Case(
+                        "allocation.enable is not all",
+                        world -> world.nodes.settings.put("cluster.routing.allocation.enable", "none")),
+                new Case(
+                        "moves shards away",
+                        world -> world.nodes.settings.put("cluster.routing.allocation.exclude._name", "elastic*-1")),
+                new Case(
+                        "Allocation filters in the cluster settings",
+                        world -> world.nodes.settings.put("cluster.routing.allocation.include._ip", "10.*")),
+                new Case("is registered to shut down", world -> world.nodes.roles.keySet().stream()
+                        .limit(1)
                         .forEach(id -> world.nodes.shutdowns.put(id, new Shutdowns.Entry(id, "REMOVE", "by hand")))),
-                new Case("Argo CD tracks", world -> editSet(world, json -> json.withArray("/metadata/managedFields").addObject().put("manager", "argocd-controller"))),
-                new Case("deletes the claims of stopped pods", world -> editSet(world, json -> json.withObject("/spec/persistentVolumeClaimRetentionPolicy").put("whenScaled", "Delete"))),
-                new Case("verifies the names of other nodes", world -> setVariable(world, "xpack.security.transport.ssl.verification_mode", "full")),
-                new Case("cannot get another authority", world -> world.api.edit(Kind.SECRET, SET + "-certs", json -> json.put("immutable", true))),
-                new Case("HorizontalPodAutoscaler more scales", world -> add(world, Kind.AUTOSCALER, "more", "spec: {scaleTargetRef: {kind: StatefulSet, name: " + SET + "}}")),
-                new Case("needs the names of Service elasticsearch-http", world -> add(world, Kind.SERVICE, "elasticsearch-http", "spec: {}")),
-                new Case("ResourceQuota small has too little room", world -> add(world, Kind.QUOTA, "small", "status: {hard: {requests.storage: 5Gi}, used: {requests.storage: 3Gi}}")),
-                new Case("NetworkPolicy closed blocks port 9300", world -> add(world, Kind.NETWORK_POLICY, "closed",
-                        "spec: {podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{podSelector: {matchLabels: {app: " + SET + "}}}]}]}")));
+                new Case(
+                        "Argo CD tracks",
+                        world -> editSet(world, json -> json.withArray("/metadata/managedFields")
+                                .addObject()
+                                .put("manager", "argocd-controller"))),
+                new Case(
+                        "deletes the claims of stopped pods",
+                        world -> editSet(world, json -> json.withObject("/spec/persistentVolumeClaimRetentionPolicy")
+                                .put("whenScaled", "Delete"))),
+                new Case(
+                        "verifies the names of other nodes",
+                        world -> setVariable(world, "xpack.security.transport.ssl.verification_mode", "full")),
+                new Case(
+                        "cannot get another authority",
+                        world -> world.api.edit(Kind.SECRET, SET + "-certs", json -> json.put("immutable", true))),
+                new Case(
+                        "HorizontalPodAutoscaler more scales",
+                        world -> add(
+                                world,
+                                Kind.AUTOSCALER,
+                                "more",
+                                "spec: {scaleTargetRef: {kind: StatefulSet, name: " + SET + "}}")),
+                new Case(
+                        "needs the names of Service elasticsearch-http",
+                        world -> add(world, Kind.SERVICE, "elasticsearch-http", "spec: {}")),
+                new Case(
+                        "ResourceQuota small has too little room",
+                        world -> add(
+                                world,
+                                Kind.QUOTA,
+                                "small",
+                                "status: {hard: {requests.storage: 5Gi}, used: {requests.storage: 3Gi}}")),
+                new Case(
+                        "NetworkPolicy closed blocks port 9300",
+                        world -> add(
+                                world,
+                                Kind.NETWORK_POLICY,
+                                "closed",
+                                "spec: {podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{podSelector: {matchLabels: {app: "
+                                        + SET + "}}}]}]}")));
     }
 
     static Stream<Case> obstaclesThatHideOthers() {
         return Stream.of(
                 new Case("You may not list secrets", world -> world.api.forbidden.add("list secrets")),
                 new Case("Elasticsearch gives no usable answer", world -> world.nodes.answers = false),
-                new Case("Flux tracks", world -> editSet(world, json -> json.withObject("/metadata/labels").put("helm.toolkit.fluxcd.io/name", "logs"))),
-                new Case("does not use TLS between nodes", world -> setVariable(world, "xpack.security.transport.ssl.enabled", "false")),
-                new Case("has no volume claim for its data", world -> editSet(world, json -> json.withObject("/spec").remove("volumeClaimTemplates"))),
-                new Case("--source: elasticsearch, shop", world -> Fixture.ECK.objects().forEach(world.api::put)),
-                new Case("has no running cluster", world -> world.api.remove(world.api.require(Kind.STATEFUL_SET, SET))));
+                new Case(
+                        "Flux tracks",
+                        world -> editSet(world, json -> json.withObject("/metadata/labels")
+                                .put("helm.toolkit.fluxcd.io/name", "logs"))),
+                new Case(
+                        "does not use TLS between nodes",
+                        world -> setVariable(world, "xpack.security.transport.ssl.enabled", "false")),
+                new Case(
+                        "has no volume claim for its data",
+                        world -> editSet(world, json -> json.withObject("/spec").remove("volumeClaimTemplates"))),
+                new Case(
+                        "--source: elasticsearch, shop",
+                        world -> Fixture.ECK.objects().forEach(world.api::put)),
+                new Case(
+                        "has no running cluster",
+                        world -> world.api.remove(world.api.require(Kind.STATEFUL_SET, SET))));
     }
 
     private static World quiet(Fixture fixture, boolean fullStop) {
@@ -116,12 +187,16 @@ class PreflightTest {
     void flags() {
         World world = quiet(Fixture.BITNAMI, true);
         world.nodes.snapshot = Optional.empty();
-        world.api.edit(Kind.STATEFUL_SET, "wiki-elasticsearch-data", json -> json.withObject("/metadata/labels").put("argocd.argoproj.io/instance", "wiki"));
+        world.api.edit(Kind.STATEFUL_SET, "wiki-elasticsearch-data", json -> json.withObject("/metadata/labels")
+                .put("argocd.argoproj.io/instance", "wiki"));
         choose(world, choices -> choices.acceptChanges(false));
         assertThat(world.run(Mode.DRY_RUN, false)).isEqualTo(Ending.REFUSED);
-        assertThat(world.output()).contains("Security is off now", "--accept-changes", "--without-snapshot", "--gitops-suspended");
+        assertThat(world.output())
+                .contains("Security is off now", "--accept-changes", "--without-snapshot", "--gitops-suspended");
 
-        choose(world, choices -> choices.acceptChanges(true).withoutSnapshot(true).gitOpsSuspended(true));
+        choose(
+                world,
+                choices -> choices.acceptChanges(true).withoutSnapshot(true).gitOpsSuspended(true));
         assertThat(world.run(Mode.DRY_RUN, false)).as(world::output).isEqualTo(Ending.DONE);
     }
 
@@ -132,7 +207,10 @@ class PreflightTest {
         World world = quiet(fixture, fixture == Fixture.BITNAMI);
         assertThat(world.run(Mode.DRY_RUN, false)).as(world::output).isEqualTo(Ending.DONE);
         assertThat(world.output())
-                .contains(Stream.of(Kind.POD, Kind.VOLUME, Kind.SERVICE).flatMap(kind -> world.api.all(kind).stream()).map(KubeObject::name).toList())
+                .contains(Stream.of(Kind.POD, Kind.VOLUME, Kind.SERVICE)
+                        .flatMap(kind -> world.api.all(kind).stream())
+                        .map(KubeObject::name)
+                        .toList())
                 .doesNotContain(Fixture.PASSWORD, "PRIVATE KEY");
         assertThat(world.writes).isZero();
     }
@@ -151,7 +229,8 @@ class PreflightTest {
         resource.withObject("/metadata").put("name", "renamed");
         choose(world, choices -> choices.resource(Optional.of(resource)));
         assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
-        assertThat(world.api.require(Kind.CLUSTER, "renamed").text("/spec/clusterName")).isEqualTo(fixture.clusterName);
+        assertThat(world.api.require(Kind.CLUSTER, "renamed").text("/spec/clusterName"))
+                .isEqualTo(fixture.clusterName);
     }
 
     @Test
@@ -165,7 +244,13 @@ class PreflightTest {
         pool.withObject("/storage").put("storageClassName", "fast");
         choose(world, choices -> choices.resource(Optional.of(resource)));
         assertThat(world.forwards()).isEqualTo(Ending.REFUSED);
-        assertThat(world.output()).contains("spec.version is 9.1.0", "spec.clusterName must be shop", "].replicas", "].roles", "].storage.storageClassName");
+        assertThat(world.output())
+                .contains(
+                        "spec.version is 9.1.0",
+                        "spec.clusterName must be shop",
+                        "].replicas",
+                        "].roles",
+                        "].storage.storageClassName");
     }
 
     @Test
@@ -175,9 +260,11 @@ class PreflightTest {
         world.nodes.reserved.put("kibana_system", Fixture.HASH);
         assertThat(world.forwards()).isEqualTo(Ending.DONE);
         KubeObject cluster = world.api.all(Kind.CLUSTER).getFirst();
-        Function<String, KubeObject> secret = field -> world.api.require(Kind.SECRET, cluster.text("/spec/" + field + "/secretName"));
+        Function<String, KubeObject> secret =
+                field -> world.api.require(Kind.SECRET, cluster.text("/spec/" + field + "/secretName"));
         assertThat(secret.apply("auth/elasticUser").data("password")).contains(Fixture.PASSWORD);
-        assertThat(secret.apply("http/tls").at("/data")).isEqualTo(world.api.require(Kind.SECRET, SET + "-certs").at("/data"));
+        assertThat(secret.apply("http/tls").at("/data"))
+                .isEqualTo(world.api.require(Kind.SECRET, SET + "-certs").at("/data"));
         assertThat(secret.apply("auth/userFiles/0").data("users")).contains("kibana_system:" + Fixture.HASH + "\n");
         assertThat(secret.apply("auth/userFiles/0").data("users_roles")).contains("kibana_system:kibana_system\n");
         assertThat(cluster.at("/spec").findValuesAsText("secretName")).allMatch(name -> name.contains("-kept-"));
@@ -188,12 +275,19 @@ class PreflightTest {
     void keepsUsersOfEck() {
         World world = new World(Fixture.ECK, false, 1);
         KubeObject realm = world.api.require(Kind.SECRET, "shop-es-xpack-file-realm");
-        world.api.put(realm.withData("users", realm.data("users").orElseThrow() + "beat:hash\nelastic-internal-pre-stop:hash\n")
-                .withData("users_roles", realm.data("users_roles").orElseThrow() + "superuser:beat,elastic-internal-pre-stop\n"));
+        world.api.put(realm.withData(
+                        "users", realm.data("users").orElseThrow() + "beat:hash\nelastic-internal-pre-stop:hash\n")
+                .withData(
+                        "users_roles",
+                        realm.data("users_roles").orElseThrow() + "superuser:beat,elastic-internal-pre-stop\n"));
         assertThat(world.forwards()).isEqualTo(Ending.DONE);
         KubeObject kept = world.api.require(Kind.SECRET, "shop-kept-users");
         assertThat(kept.data("users")).contains("beat:hash\n");
         assertThat(kept.data("users_roles")).contains("superuser:beat\n");
-        assertThat(world.api.require(Kind.CLUSTER, "shop").at("/spec/auth/userFiles").findValuesAsText("secretName")).containsExactly("shop-users", "shop-kept-users");
+        assertThat(world.api
+                        .require(Kind.CLUSTER, "shop")
+                        .at("/spec/auth/userFiles")
+                        .findValuesAsText("secretName"))
+                .containsExactly("shop-users", "shop-kept-users");
     }
 }

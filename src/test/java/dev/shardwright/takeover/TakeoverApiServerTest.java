@@ -1,7 +1,12 @@
 package dev.shardwright.takeover;
 
-import dev.shardwright.takeover.Ending;
-import dev.shardwright.takeover.Rights;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.command.CommandRun;
+import dev.shardwright.operator.Main;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.objects.Kind;
@@ -18,19 +23,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.shardwright.apiserver.ApiServer;
-import dev.shardwright.command.CommandRun;
-import dev.shardwright.operator.Main;
 
 @DisplayName("the command takeover on a real API server")
 class TakeoverApiServerTest {
     private final ApiServer server = ApiServer.shared();
     private final String namespace = server.newNamespace();
     private final ClientKubernetes kubernetes = new ClientKubernetes(server.client(), namespace);
-    private final String kubeconfig = Path.of("target", "apiserver", "kubeconfig").toString();
+    private final String kubeconfig =
+            Path.of("target", "apiserver", "kubeconfig").toString();
 
     @Test
     @DisplayName("an outdated object is neither replaced nor deleted, and a trial stores nothing")
@@ -42,8 +42,11 @@ class TakeoverApiServerTest {
         KubeObject first = kubernetes.list(Kind.SECRET).getFirst();
         kubernetes.write(first.withData("key", "two"));
 
-        for (Runnable outdated : List.<Runnable>of(() -> kubernetes.write(wanted), () -> kubernetes.write(first), () -> kubernetes.delete(first))) {
-            assertThatThrownBy(outdated::run).isInstanceOfSatisfying(KubernetesFailure.class, failure -> assertThat(failure.isOutdated()).isTrue());
+        for (Runnable outdated : List.<Runnable>of(
+                () -> kubernetes.write(wanted), () -> kubernetes.write(first), () -> kubernetes.delete(first))) {
+            assertThatThrownBy(outdated::run)
+                    .isInstanceOfSatisfying(KubernetesFailure.class, failure -> assertThat(failure.isOutdated())
+                            .isTrue());
         }
         KubeObject second = kubernetes.get(Kind.SECRET, "copy").orElseThrow();
         assertThat(second.data("key")).contains("two");
@@ -71,15 +74,17 @@ class TakeoverApiServerTest {
         Map<String, KubeObject> created = new LinkedHashMap<>();
         world.afterWrite = () -> Stream.of(Kind.CLUSTER, Kind.CLAIM, Kind.SECRET, Kind.CONFIG_MAP)
                 .flatMap(kind -> world.api.all(kind).stream())
-                .filter(object -> object.kind() == Kind.CLUSTER || object.labels().containsKey(TakeoverRecord.LABEL))
+                .filter(object ->
+                        object.kind() == Kind.CLUSTER || object.labels().containsKey(TakeoverRecord.LABEL))
                 .forEach(object -> created.put(object + " " + object.at("/spec"), object));
         assertThat(world.forwards()).isEqualTo(Ending.DONE);
 
         assertThat(created).hasSizeGreaterThan(6);
-        created.values().forEach(object -> kubernetes.tryCreate(object.with(json -> {
-            json.remove("status");
-            json.withObject("/metadata").retain("name", "labels");
-        })));
+        created.values()
+                .forEach(object -> kubernetes.tryCreate(object.with(json -> {
+                    json.remove("status");
+                    json.withObject("/metadata").retain("name", "labels");
+                })));
     }
 
     @Test
@@ -87,19 +92,42 @@ class TakeoverApiServerTest {
     void unreachableNode() throws IOException, InterruptedException {
         Fixture.ELASTIC_CHART.objects().forEach(kubernetes::write);
         kubernetes.write(KubeObject.of(Kind.POD, "elasticsearch-master-0", Map.of("app", "elasticsearch-master"))
-                .with(json -> json.withArray("/spec/containers").addObject().put("name", "elasticsearch").put("image", "any")));
-        server.kubectl("patch", "pod", "elasticsearch-master-0", "-n", namespace, "--subresource=status", "-p", "{\"status\": {\"phase\": \"Running\"}}");
+                .with(json -> json.withArray("/spec/containers")
+                        .addObject()
+                        .put("name", "elasticsearch")
+                        .put("image", "any")));
+        server.kubectl(
+                "patch",
+                "pod",
+                "elasticsearch-master-0",
+                "-n",
+                namespace,
+                "--subresource=status",
+                "-p",
+                "{\"status\": {\"phase\": \"Running\"}}");
 
         Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                        "-cp", System.getProperty("java.class.path"), Main.class.getName(),
-                        "takeover", "--kubeconfig", kubeconfig, "-n", namespace)
-                .redirectErrorStream(true).start();
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "takeover",
+                        "--kubeconfig",
+                        kubeconfig,
+                        "-n",
+                        namespace)
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(process.waitFor()).as(output).isEqualTo(1);
         assertThat(output)
-                .contains("Source: elasticsearch (Elastic's Helm chart)", "no usable answer", "elasticsearch-master-0: ", "Nothing was changed")
+                .contains(
+                        "Source: elasticsearch (Elastic's Helm chart)",
+                        "no usable answer",
+                        "elasticsearch-master-0: ",
+                        "Nothing was changed")
                 .doesNotContain("refuses the ElasticCluster", "io.fabric8", "\tat ");
         assertThat(kubernetes.list(Kind.CLUSTER)).isEmpty();
     }

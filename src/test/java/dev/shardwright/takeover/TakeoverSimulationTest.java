@@ -1,10 +1,11 @@
 package dev.shardwright.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
-import dev.shardwright.takeover.Ending;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.plan.TakeoverRecord;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @DisplayName("a takeover in a simulated Kubernetes")
 class TakeoverSimulationTest {
     static Stream<Arguments> ways() {
@@ -75,7 +76,9 @@ class TakeoverSimulationTest {
             Random random = new Random(seed);
             world.runKilledAfter(10 + random.nextInt(15), false);
             for (int turn = 0; turn < 8; turn++) {
-                assertThat(world.runKilledAfter(1 + random.nextInt(9), turn % 2 == 0)).as(world::output).isNotEqualTo(Optional.of(Ending.STOPPED));
+                assertThat(world.runKilledAfter(1 + random.nextInt(9), turn % 2 == 0))
+                        .as(world::output)
+                        .isNotEqualTo(Optional.of(Ending.STOPPED));
             }
             if (world.forwards() == Ending.REFUSED) {
                 assertThat(world.backwards()).as(world::output).isEqualTo(Ending.DONE);
@@ -137,12 +140,31 @@ class TakeoverSimulationTest {
 
     static Stream<Arguments> dangers() {
         return Stream.<Map.Entry<String, Consumer<World>>>of(
-                        Map.entry("ECK manages", world -> world.api.edit(Kind.ECK, "shop", json -> json.withObject("/metadata").remove("annotations"))),
+                        Map.entry(
+                                "ECK manages",
+                                world -> world.api.edit(Kind.ECK, "shop", json -> json.withObject("/metadata")
+                                        .remove("annotations"))),
                         Map.entry("No master is elected", world -> world.nodes.answers = false),
-                        Map.entry("the only copy of a shard of late", world -> world.nodes.moreShards.add(
-                                new ShardCopy("late", 0, true, ShardCopy.State.STARTED, Optional.of("shop-es-default-1"), Optional.empty(), Optional.empty()))),
-                        Map.entry("the health green", world -> world.nodes.moreShards.add(
-                                new ShardCopy("orders", 0, false, ShardCopy.State.UNASSIGNED, Optional.empty(), Optional.empty(), Optional.empty()))))
+                        Map.entry(
+                                "the only copy of a shard of late",
+                                world -> world.nodes.moreShards.add(new ShardCopy(
+                                        "late",
+                                        0,
+                                        true,
+                                        ShardCopy.State.STARTED,
+                                        Optional.of("shop-es-default-1"),
+                                        Optional.empty(),
+                                        Optional.empty()))),
+                        Map.entry(
+                                "the health green",
+                                world -> world.nodes.moreShards.add(new ShardCopy(
+                                        "orders",
+                                        0,
+                                        false,
+                                        ShardCopy.State.UNASSIGNED,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty()))))
                 .map(danger -> Arguments.of(danger.getKey(), danger.getValue()));
     }
 
@@ -155,7 +177,11 @@ class TakeoverSimulationTest {
         danger.accept(world);
         assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
         assertThat(world.output()).contains(cause);
-        assertThat(world.api.require(Kind.STATEFUL_SET, "shop-es-default").at("/spec/replicas").asInt()).isEqualTo(2);
+        assertThat(world.api
+                        .require(Kind.STATEFUL_SET, "shop-es-default")
+                        .at("/spec/replicas")
+                        .asInt())
+                .isEqualTo(2);
     }
 
     @ParameterizedTest(name = "without the operator: {0}")
@@ -166,7 +192,8 @@ class TakeoverSimulationTest {
         world.nodes.reloads = false;
         world.afterWrite = () -> world.api.operatorRuns = !withoutOperator;
         assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
-        assertThat(world.output()).contains(withoutOperator ? "the operator to prepare" : "to have the operator's authority");
+        assertThat(world.output())
+                .contains(withoutOperator ? "the operator to prepare" : "to have the operator's authority");
         assertThat(world.endpoints()).hasSize(3);
     }
 
@@ -175,9 +202,11 @@ class TakeoverSimulationTest {
     void scaledUpAgain() {
         World world = new World(Fixture.ELASTIC_CHART, false, 1);
         moveFirstNode(world);
-        world.api.edit(Kind.STATEFUL_SET, "elasticsearch-master", json -> json.withObject("/spec").put("replicas", 3));
+        world.api.edit(Kind.STATEFUL_SET, "elasticsearch-master", json -> json.withObject("/spec")
+                .put("replicas", 3));
         world.settle();
-        assertThat(world.api.require(Kind.POD, "elasticsearch-master-2").text("/status/phase")).isEqualTo("Pending");
+        assertThat(world.api.require(Kind.POD, "elasticsearch-master-2").text("/status/phase"))
+                .isEqualTo("Pending");
         assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
         assertThat(world.output()).contains("Another client has raised the first number");
     }
@@ -196,13 +225,15 @@ class TakeoverSimulationTest {
         world.api.remove(world.api.require(Kind.ECK, "shop"));
         world.settle();
         assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
-        assertThat(world.nodes.members.values()).containsExactlyInAnyOrder("shop-default-0", "shop-default-1", "shop-default-2");
+        assertThat(world.nodes.members.values())
+                .containsExactlyInAnyOrder("shop-default-0", "shop-default-1", "shop-default-2");
         assertThat(world.api.require(Kind.CLUSTER, "shop").at("/spec").findValuesAsText("secretName"))
                 .isNotEmpty()
                 .allMatch(secret -> world.api.find(Kind.SECRET, secret).isPresent());
         if (!early) {
             assertThat(world.endpoints()).hasSize(3);
-            assertThat(world.api.require(Kind.SECRET, "shop-es-elastic-user").labels()).doesNotContainKey("eck.k8s.elastic.co/owner-name");
+            assertThat(world.api.require(Kind.SECRET, "shop-es-elastic-user").labels())
+                    .doesNotContainKey("eck.k8s.elastic.co/owner-name");
         }
     }
 
@@ -226,14 +257,16 @@ class TakeoverSimulationTest {
     }
 
     private static void moveFirstNode(World world) {
-        while (world.api.all(Kind.CLUSTER).stream().noneMatch(cluster -> cluster.at("/spec/nodePools/0/replicas").asInt() == 1)) {
+        while (world.api.all(Kind.CLUSTER).stream()
+                .noneMatch(cluster -> cluster.at("/spec/nodePools/0/replicas").asInt() == 1)) {
             assertThat(world.runKilledAfter(1, false)).as(world::output).isEmpty();
         }
         world.settle();
     }
 
     private static boolean isCleaningUp(World world) {
-        return world.api.all(Kind.CONFIG_MAP).stream().flatMap(stored -> TakeoverRecord.read(stored).stream())
+        return world.api.all(Kind.CONFIG_MAP).stream()
+                .flatMap(stored -> TakeoverRecord.read(stored).stream())
                 .anyMatch(record -> record.phase() != TakeoverRecord.Phase.MOVING);
     }
 
@@ -241,10 +274,26 @@ class TakeoverSimulationTest {
     private static Map<String, JsonNode> oldObjects(World world) {
         Map<String, JsonNode> objects = new TreeMap<>();
         for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.SECRET, Kind.CLAIM, Kind.CLUSTER, Kind.POD)) {
-            world.api.all(kind).forEach(object -> objects.put(object.toString(), Json.of(List.of(object.labels(), object.at("/spec").toString(), object.at("/data").toString()))));
+            world.api
+                    .all(kind)
+                    .forEach(object -> objects.put(
+                            object.toString(),
+                            Json.of(List.of(
+                                    object.labels(),
+                                    object.at("/spec").toString(),
+                                    object.at("/data").toString()))));
         }
-        world.api.all(Kind.SERVICE).forEach(service -> objects.put(service.toString(), Json.of(List.of(
-                service.at("/spec/selector"), service.at("/spec/ports").valueStream().map(port -> port.path("targetPort").asText(port.path("port").asText())).toList()))));
+        world.api
+                .all(Kind.SERVICE)
+                .forEach(service -> objects.put(
+                        service.toString(),
+                        Json.of(List.of(
+                                service.at("/spec/selector"),
+                                service.at("/spec/ports")
+                                        .valueStream()
+                                        .map(port -> port.path("targetPort")
+                                                .asText(port.path("port").asText()))
+                                        .toList()))));
         world.api.all(Kind.CONFIG_MAP).forEach(map -> objects.put(map.toString(), Json.of(map.labels())));
         return objects;
     }
@@ -262,8 +311,10 @@ class TakeoverSimulationTest {
             assertThat(cluster.at("/spec").has("takeover")).isFalse();
             assertThat(cluster.at("/spec").has("transport")).isFalse();
         });
-        assertThat(world.api.all(Kind.VOLUME)).allMatch(volume -> volume.text("/spec/persistentVolumeReclaimPolicy").equals("Retain"));
-        assertThat(world.api.require(Kind.SERVICE, world.fixture.service).text("/spec/ports/0/targetPort")).isEqualTo("9200");
+        assertThat(world.api.all(Kind.VOLUME)).allMatch(volume -> volume.text("/spec/persistentVolumeReclaimPolicy")
+                .equals("Retain"));
+        assertThat(world.api.require(Kind.SERVICE, world.fixture.service).text("/spec/ports/0/targetPort"))
+                .isEqualTo("9200");
         assertClean(world);
     }
 

@@ -1,9 +1,8 @@
 package dev.shardwright.takeover;
 
-import dev.shardwright.convert.Converter;
-import dev.shardwright.takeover.Ending;
-import dev.shardwright.takeover.Takeover;
-import dev.shardwright.takeover.TakeoverRequest;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.Time;
 import dev.shardwright.takeover.objects.Json;
@@ -25,8 +24,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.shardwright.takeover.TakeoverRequest.Mode;
 
 /** A source in virtual time. It checks the guarantees after each action of a controller or of the command. */
 final class World implements Time {
@@ -78,14 +75,18 @@ final class World implements Time {
         fixture.objects().forEach(api::put);
         controllers.all().forEach(Runnable::run);
         for (KubeObject pod : api.all(Kind.POD)) {
-            List<String> roles = fixture != Fixture.BITNAMI ? List.of("master", "data") : List.of(pod.labels().get("app.kubernetes.io/component"));
+            List<String> roles = fixture != Fixture.BITNAMI
+                    ? List.of("master", "data")
+                    : List.of(pod.labels().get("app.kubernetes.io/component"));
             nodes.roles.put(pod.text("/status/mounted"), roles);
         }
         api.find(Kind.ECK, "shop").ifPresent(resource -> {
             api.put(resource.withAnnotation("eck.k8s.elastic.co/managed", "false"));
             Stream.of(Kind.STATEFUL_SET, Kind.SERVICE, Kind.CLAIM, Kind.SECRET, Kind.CONFIG_MAP)
                     .flatMap(kind -> api.all(kind).stream())
-                    .filter(object -> object.kind() == Kind.CLAIM || (NodeSet.isOfEck(object) && !object.labels().containsKey("eck.k8s.elastic.co/owner-name")))
+                    .filter(object -> object.kind() == Kind.CLAIM
+                            || (NodeSet.isOfEck(object)
+                                    && !object.labels().containsKey("eck.k8s.elastic.co/owner-name")))
                     .forEach(object -> api.put(Controllers.owned(object, resource)));
         });
         settle();
@@ -112,11 +113,18 @@ final class World implements Time {
     }
 
     private void check() {
-        List<String> mounted = nodes.running().stream().map(pod -> pod.text("/status/mounted")).toList();
-        require(nodes.roles.keySet().stream().allMatch(volume -> api.find(Kind.VOLUME, volume).isPresent()), "a volume is lost");
+        List<String> mounted =
+                nodes.running().stream().map(pod -> pod.text("/status/mounted")).toList();
+        require(
+                nodes.roles.keySet().stream()
+                        .allMatch(volume -> api.find(Kind.VOLUME, volume).isPresent()),
+                "a volume is lost");
         require(nodes.roles.keySet().containsAll(mounted), "a node runs on an empty volume");
         require(new HashSet<>(mounted).size() == mounted.size(), "two pods use one volume");
-        require(api.all(Kind.VOLUME).stream().allMatch(volume -> volume.at("/spec").has("claimRef")), "a volume is free for any claim");
+        require(
+                api.all(Kind.VOLUME).stream()
+                        .allMatch(volume -> volume.at("/spec").has("claimRef")),
+                "a volume is free for any claim");
         if (staysAvailable) {
             require(nodes.roles.size() - nodes.recovered.size() <= 1, "two nodes are down");
             require(nodes.copiedInFull.isEmpty(), "the shards of a node are copied in full");
@@ -127,8 +135,16 @@ final class World implements Time {
     private void checkDeletion(KubeObject object) {
         require(object.kind() != Kind.VOLUME, "a volume is deleted");
         if (object.kind() == Kind.CLAIM) {
-            require(api.require(Kind.VOLUME, object.text("/spec/volumeName")).text("/spec/persistentVolumeReclaimPolicy").equals("Retain"), "a claim is deleted before Retain");
-            require(api.all(Kind.POD).stream().noneMatch(pod -> pod.at("/spec").findValuesAsText("claimName").contains(object.name())), "a claim in use is deleted");
+            require(
+                    api.require(Kind.VOLUME, object.text("/spec/volumeName"))
+                            .text("/spec/persistentVolumeReclaimPolicy")
+                            .equals("Retain"),
+                    "a claim is deleted before Retain");
+            require(
+                    api.all(Kind.POD).stream().noneMatch(pod -> pod.at("/spec")
+                            .findValuesAsText("claimName")
+                            .contains(object.name())),
+                    "a claim in use is deleted");
         }
     }
 
@@ -139,9 +155,12 @@ final class World implements Time {
     }
 
     List<KubeObject> endpoints() {
-        Map<String, String> selector = Json.texts(api.require(Kind.SERVICE, fixture.service).at("/spec/selector"));
+        Map<String, String> selector =
+                Json.texts(api.require(Kind.SERVICE, fixture.service).at("/spec/selector"));
         return nodes.running().stream()
-                .filter(pod -> Selectors.matches(selector, pod.labels()) && !pod.isDeleting() && pod.condition("Ready").isPresent())
+                .filter(pod -> Selectors.matches(selector, pod.labels())
+                        && !pod.isDeleting()
+                        && pod.condition("Ready").isPresent())
                 .toList();
     }
 
@@ -181,7 +200,10 @@ final class World implements Time {
 
     /** Kills the command after each write, and runs it again. */
     Ending runInSingleWrites(boolean rollback) {
-        return Stream.generate(() -> runKilledAfter(1, rollback)).limit(200).flatMap(Optional::stream).findFirst()
+        return Stream.generate(() -> runKilledAfter(1, rollback))
+                .limit(200)
+                .flatMap(Optional::stream)
+                .findFirst()
                 .orElseThrow(() -> new AssertionError("it does not end:\n" + output()));
     }
 

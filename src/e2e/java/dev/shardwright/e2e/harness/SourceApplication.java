@@ -1,14 +1,15 @@
 package dev.shardwright.e2e.harness;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.takeover.objects.Json;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 
 /** A writer and a reader in a pod, which use the Service of a {@link Source} and are never reconfigured. */
 public final class SourceApplication {
@@ -24,19 +25,28 @@ public final class SourceApplication {
 
     /** Returns after its first write. It runs until the namespace is deleted. */
     public static SourceApplication start(TestNamespace namespace, Source source, String index) {
-        String authority = switch (source) {
-            case ECK -> namespace.secret("shop-es-http-certs-public", "ca.crt");
-            case ELASTIC_CHART -> namespace.secret("elasticsearch-master-certs", "ca.crt");
-            case BITNAMI -> "";
-        };
-        namespace.apply(Template.fill("parts/takeover-client.yaml", Map.of(
-                "IMAGE", AVAILABLE.image(),
-                "URL", (source.hasSecurity() ? "https://" : "http://") + source.service() + ":9200/" + index,
-                "OPTIONS", source.hasSecurity() ? "--cacert /tmp/ca.crt --user elastic:" + SourceCluster.PASSWORD : "",
-                "AUTHORITY", Base64.getEncoder().encodeToString(authority.getBytes(UTF_8)))));
+        String authority =
+                switch (source) {
+                    case ECK -> namespace.secret("shop-es-http-certs-public", "ca.crt");
+                    case ELASTIC_CHART -> namespace.secret("elasticsearch-master-certs", "ca.crt");
+                    case BITNAMI -> "";
+                };
+        namespace.apply(Template.fill(
+                "parts/takeover-client.yaml",
+                Map.of(
+                        "IMAGE",
+                        AVAILABLE.image(),
+                        "URL",
+                        (source.hasSecurity() ? "https://" : "http://") + source.service() + ":9200/" + index,
+                        "OPTIONS",
+                        source.hasSecurity() ? "--cacert /tmp/ca.crt --user elastic:" + SourceCluster.PASSWORD : "",
+                        "AUTHORITY",
+                        Base64.getEncoder().encodeToString(authority.getBytes(UTF_8)))));
         SourceApplication application = new SourceApplication(namespace, index);
-        Waiting.until("the application to start", Duration.ofMinutes(2), () -> "", () -> namespace.pod("application")
-                .filter(pod -> "Running".equals(pod.getStatus().getPhase())).isPresent());
+        Waiting.until("the application to start", Duration.ofMinutes(2), () -> "", () -> namespace
+                .pod("application")
+                .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
+                .isPresent());
         application.awaitWrite();
         return application;
     }
@@ -50,20 +60,38 @@ public final class SourceApplication {
     /** Asserts that the cluster has each document whose write was acknowledged. */
     public void assertNothingLost(Elastic api) {
         List<String> ids = acknowledged();
-        JsonNode answer = api.send("POST", "/" + index + "/_mget?_source=false", Json.of(Map.of("ids", ids)).toString());
-        assertThat(answer.path("docs")).hasSize(ids.size()).allMatch(document -> document.path("found").asBoolean());
+        JsonNode answer = api.send(
+                "POST",
+                "/" + index + "/_mget?_source=false",
+                Json.of(Map.of("ids", ids)).toString());
+        assertThat(answer.path("docs")).hasSize(ids.size()).allMatch(document -> document.path("found")
+                .asBoolean());
     }
 
     private void awaitWrite() {
         int before = acknowledged().size();
-        Waiting.until("a write of the application", Duration.ofMinutes(2), () -> lines().reversed().stream().findFirst().orElse(""), () -> acknowledged().size() > before);
+        Waiting.until(
+                "a write of the application",
+                Duration.ofMinutes(2),
+                () -> lines().reversed().stream().findFirst().orElse(""),
+                () -> acknowledged().size() > before);
     }
 
     private List<String> acknowledged() {
-        return lines().stream().filter(line -> line.startsWith(WRITTEN)).map(line -> line.substring(WRITTEN.length())).toList();
+        return lines().stream()
+                .filter(line -> line.startsWith(WRITTEN))
+                .map(line -> line.substring(WRITTEN.length()))
+                .toList();
     }
 
     private List<String> lines() {
-        return namespace.client().pods().inNamespace(namespace.name()).withName("application").getLog().lines().toList();
+        return namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName("application")
+                .getLog()
+                .lines()
+                .toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -11,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @EndToEnd
 @Tag("full")
 @DisplayName("a takeover from Bitnami's chart, with a full stop")
@@ -34,9 +36,16 @@ class BitnamiTakeoverTest {
                 before.assertUnchanged(api);
                 before.assertNoShardCopied(api);
             }
-            Map<String, String> selector = namespace.client().services().inNamespace(namespace.name())
-                    .withName(Source.BITNAMI.service()).require().getSpec().getSelector();
-            assertThat(cluster.pods()).anySatisfy(pod -> assertThat(pod.getMetadata().getLabels()).containsAllEntriesOf(selector));
+            Map<String, String> selector = namespace
+                    .client()
+                    .services()
+                    .inNamespace(namespace.name())
+                    .withName(Source.BITNAMI.service())
+                    .require()
+                    .getSpec()
+                    .getSelector();
+            assertThat(cluster.pods())
+                    .anySatisfy(pod -> assertThat(pod.getMetadata().getLabels()).containsAllEntriesOf(selector));
         }
     }
 }

@@ -1,5 +1,8 @@
 package dev.shardwright.e2e.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Source;
@@ -10,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.shardwright.api.ElasticCluster;
 
 /** A source with data, users and a running application, and what must be the same after a takeover. */
-record ClusterInService(TestNamespace namespace, Source source, SourceCluster old, SourceApplication application, Map<String, Object> identity) {
+record ClusterInService(
+        TestNamespace namespace,
+        Source source,
+        SourceCluster old,
+        SourceApplication application,
+        Map<String, Object> identity) {
     private static final String INDEX = "orders";
     private static final String PASSWORD = "password-of-clerk";
 
@@ -26,11 +32,15 @@ record ClusterInService(TestNamespace namespace, Source source, SourceCluster ol
             api.send("PUT", "/" + INDEX, "{\"settings\": {\"number_of_shards\": 2, \"number_of_replicas\": 1}}");
             api.index(INDEX, DOCUMENTS);
             if (source.hasSecurity()) {
-                api.send("PUT", "/_security/user/clerk", "{\"password\": \"" + PASSWORD + "\", \"roles\": [\"superuser\"]}");
+                api.send(
+                        "PUT",
+                        "/_security/user/clerk",
+                        "{\"password\": \"" + PASSWORD + "\", \"roles\": [\"superuser\"]}");
                 api.send("POST", "/_security/api_key", "{\"name\": \"shipping\"}");
             }
             old.awaitGreen(3);
-            return new ClusterInService(namespace, source, old, SourceApplication.start(namespace, source, INDEX), identity(api, source));
+            return new ClusterInService(
+                    namespace, source, old, SourceApplication.start(namespace, source, INDEX), identity(api, source));
         }
     }
 
@@ -38,20 +48,32 @@ record ClusterInService(TestNamespace namespace, Source source, SourceCluster ol
         Set<String> nodes = new TreeSet<>();
         api.get("/_nodes/http").path("nodes").fieldNames().forEachRemaining(nodes::add);
         return Map.of(
-                "UUID", api.get("/").path("cluster_uuid").asText(),
-                "name", api.get("/").path("cluster_name").asText(),
-                "node IDs", nodes,
-                "API keys", source.hasSecurity() ? api.get("/_security/api_key").findValuesAsText("id") : List.of());
+                "UUID",
+                api.get("/").path("cluster_uuid").asText(),
+                "name",
+                api.get("/").path("cluster_name").asText(),
+                "node IDs",
+                nodes,
+                "API keys",
+                source.hasSecurity() ? api.get("/_security/api_key").findValuesAsText("id") : List.of());
     }
 
     /** The ElasticCluster that the command has created. */
     Cluster awaitMoved() {
-        List<ElasticCluster> all = namespace.client().resources(ElasticCluster.class).inNamespace(namespace.name()).list().getItems();
+        List<ElasticCluster> all = namespace
+                .client()
+                .resources(ElasticCluster.class)
+                .inNamespace(namespace.name())
+                .list()
+                .getItems();
         assertThat(all).hasSize(1);
         assertThat(all.getFirst().getSpec().takeover()).isNull();
-        Cluster cluster = namespace.cluster(all.getFirst().getMetadata().getName()).awaitGreen();
+        Cluster cluster =
+                namespace.cluster(all.getFirst().getMetadata().getName()).awaitGreen();
         assertThat(cluster.uuid()).isEqualTo(identity.get("UUID"));
-        assertThat(cluster.claims()).map(claim -> claim.getSpec().getVolumeName()).containsExactlyInAnyOrderElementsOf(old.volumes());
+        assertThat(cluster.claims())
+                .map(claim -> claim.getSpec().getVolumeName())
+                .containsExactlyInAnyOrderElementsOf(old.volumes());
         assertThat(cluster.pods()).hasSize(3);
         return cluster;
     }
@@ -73,12 +95,16 @@ record ClusterInService(TestNamespace namespace, Source source, SourceCluster ol
     void assertNoShardCopied(Elastic api) {
         assertThat(api.get("/" + INDEX + "/_recovery").path(INDEX).path("shards"))
                 .hasSize(4)
-                .allSatisfy(recovery -> assertThat(recovery.at("/index/files/recovered").asInt(-1)).as("copied files in " + recovery).isZero());
+                .allSatisfy(recovery -> assertThat(
+                                recovery.at("/index/files/recovered").asInt(-1))
+                        .as("copied files in " + recovery)
+                        .isZero());
     }
 
     void assertLogsIn(String user, String password) {
         try (Elastic api = old.elastic(user, password)) {
-            assertThat(api.get("/_security/_authenticate").path("username").asText()).isEqualTo(user);
+            assertThat(api.get("/_security/_authenticate").path("username").asText())
+                    .isEqualTo(user);
         }
     }
 }

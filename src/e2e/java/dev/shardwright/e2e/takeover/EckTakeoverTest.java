@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -13,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @EndToEnd
 @Tag("full")
 @DisplayName("a rolling takeover from ECK")
@@ -28,8 +30,11 @@ class EckTakeoverTest {
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.output()).contains("ECK manages", "--without-snapshot");
 
-            var resource = namespace.client().genericKubernetesResources("elasticsearch.k8s.elastic.co/v1", "Elasticsearch")
-                    .inNamespace(namespace.name()).withName("shop");
+            var resource = namespace
+                    .client()
+                    .genericKubernetesResources("elasticsearch.k8s.elastic.co/v1", "Elasticsearch")
+                    .inNamespace(namespace.name())
+                    .withName("shop");
             resource.edit(eck -> {
                 eck.getMetadata().getAnnotations().put("eck.k8s.elastic.co/managed", "false");
                 return eck;
@@ -48,15 +53,26 @@ class EckTakeoverTest {
             Map<String, String> pods = cluster.incarnations();
 
             resource.delete();
-            Waiting.until("ECK's objects to be deleted", Duration.ofMinutes(3), () -> "", () -> namespace.client().apps().statefulSets()
-                    .inNamespace(namespace.name()).withName("shop-es-default").get() == null);
+            Waiting.until(
+                    "ECK's objects to be deleted",
+                    Duration.ofMinutes(3),
+                    () -> "",
+                    () -> namespace
+                                    .client()
+                                    .apps()
+                                    .statefulSets()
+                                    .inNamespace(namespace.name())
+                                    .withName("shop-es-default")
+                                    .get()
+                            == null);
             try (Elastic api = old.elastic()) {
                 before.assertUnchanged(api);
                 before.assertNoShardCopied(api);
             }
             before.assertLogsIn("reporter", SourceCluster.REPORTER_PASSWORD);
             before.application().assertAlwaysServed();
-            assertThat(cluster.awaitSettled(Duration.ofMinutes(2)).incarnations()).isEqualTo(pods);
+            assertThat(cluster.awaitSettled(Duration.ofMinutes(2)).incarnations())
+                    .isEqualTo(pods);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Source;
@@ -9,7 +11,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @EndToEnd
 @Tag("full")
 @DisplayName("a rolling takeover from Elastic's chart")

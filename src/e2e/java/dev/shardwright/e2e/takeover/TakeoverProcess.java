@@ -1,17 +1,18 @@
 package dev.shardwright.e2e.takeover;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.operator.Main;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.shardwright.operator.Main;
-import java.io.BufferedReader;
 
 /** Runs the command takeover in a process of its own, as a user does. */
 record TakeoverProcess(TestNamespace namespace, String... usual) {
@@ -34,14 +35,24 @@ record TakeoverProcess(TestNamespace namespace, String... usual) {
     private Result run(Optional<String> fatal, String... options) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", System.getProperty("java.class.path"),
-                Main.class.getName(), "takeover", "--namespace", namespace.name(), "--timeout", "6"));
-        Optional.ofNullable(System.getProperty("kubeconfig")).ifPresent(file -> command.addAll(List.of("--kubeconfig", file)));
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "takeover",
+                "--namespace",
+                namespace.name(),
+                "--timeout",
+                "6"));
+        Optional.ofNullable(System.getProperty("kubeconfig"))
+                .ifPresent(file -> command.addAll(List.of("--kubeconfig", file)));
         command.addAll(List.of(usual));
         command.addAll(List.of(options));
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             StringBuilder output = new StringBuilder();
             try (BufferedReader lines = process.inputReader(UTF_8)) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {

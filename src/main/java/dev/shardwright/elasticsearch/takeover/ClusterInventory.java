@@ -4,6 +4,7 @@ import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 /**
  * What a cluster consists of.
  *

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+
 /** The requests of a takeover to one node. */
 public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     /** The requests go through the API server of Kubernetes, and can come from far away. */
@@ -44,15 +45,23 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     @Override
     public Reply<ClusterFacts> facts() {
-        return cluster.state().then(state -> cluster.health().then(health -> cluster.shutdowns()
-                .then(shutdowns -> settings().then(settings -> hasDesiredNodes().then(desired -> Reply.answer(
-                        new ClusterFacts(state.view(), state.shards(), health.status(), shutdowns, effective(settings), desired)))))));
+        return cluster.state().then(state -> cluster.health()
+                .then(health -> cluster.shutdowns().then(shutdowns -> settings().then(settings -> hasDesiredNodes()
+                        .then(desired -> Reply.answer(new ClusterFacts(
+                                state.view(),
+                                state.shards(),
+                                health.status(),
+                                shutdowns,
+                                effective(settings),
+                                desired)))))));
     }
 
     private Reply<JsonNode> settings() {
         return client.ask(Request.get(SETTINGS, JsonNode.class, answer -> {
             MalformedAnswerException.require(
-                    answer.path("persistent").isObject() && answer.path("transient").isObject(), "settings are missing");
+                    answer.path("persistent").isObject()
+                            && answer.path("transient").isObject(),
+                    "settings are missing");
             return answer;
         }));
     }
@@ -60,9 +69,12 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     private static Map<String, String> effective(JsonNode settings) {
         Map<String, String> all = new TreeMap<>();
         for (String section : List.of("persistent", "transient")) {
-            settings.path(section).forEachEntry((key, value) -> all.put(key, value.isArray()
-                    ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
-                    : value.asText()));
+            settings.path(section)
+                    .forEachEntry((key, value) -> all.put(
+                            key,
+                            value.isArray()
+                                    ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                                    : value.asText()));
         }
         return all;
     }
@@ -70,24 +82,28 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     /** Versions without this API take the path for an index or a type. */
     private Reply<Boolean> hasDesiredNodes() {
         return client.ask(Request.get(DESIRED_NODES + "/_latest", JsonNode.class, answer -> answer.has("history_id"))
-                .accepting(error -> Optional.of(false).filter(no -> Set.of(400, 404, 405).contains(error.status()))));
+                .accepting(error ->
+                        Optional.of(false).filter(no -> Set.of(400, 404, 405).contains(error.status()))));
     }
 
     @Override
     public Reply<ClusterInventory> inventory() {
         Request<Nodes> request = Request.get(
-                "/_nodes/plugins?filter_path=nodes.*.name,nodes.*.version,nodes.*.plugins.name", Nodes.class, all -> all);
-        return client.ask(request).then(nodes -> cluster.indices().then(indices -> settings().then(settings -> {
-            Map<String, String> versions = new TreeMap<>();
-            Set<String> plugins = new TreeSet<>();
-            for (Node one : nodes.nodes().values()) {
-                versions.put(one.name(), one.version());
-                one.plugins().orElse(List.of()).forEach(plugin -> plugins.add(plugin.name()));
-            }
-            Set<String> temporary = new TreeSet<>();
-            settings.path("transient").fieldNames().forEachRemaining(temporary::add);
-            return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary));
-        })));
+                "/_nodes/plugins?filter_path=nodes.*.name,nodes.*.version,nodes.*.plugins.name",
+                Nodes.class,
+                all -> all);
+        return client.ask(request)
+                .then(nodes -> cluster.indices().then(indices -> settings().then(settings -> {
+                    Map<String, String> versions = new TreeMap<>();
+                    Set<String> plugins = new TreeSet<>();
+                    for (Node one : nodes.nodes().values()) {
+                        versions.put(one.name(), one.version());
+                        one.plugins().orElse(List.of()).forEach(plugin -> plugins.add(plugin.name()));
+                    }
+                    Set<String> temporary = new TreeSet<>();
+                    settings.path("transient").fieldNames().forEachRemaining(temporary::add);
+                    return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary));
+                })));
     }
 
     private record Nodes(Map<String, Node> nodes) {}
@@ -111,7 +127,9 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
         for (JsonNode hit : answer.at("/hits/hits")) {
             String id = hit.path("_id").asText();
             String hash = hit.at("/_source/password").asText("");
-            if (id.startsWith(RESERVED_USER) && !hash.isEmpty() && hit.at("/_source/enabled").asBoolean()) {
+            if (id.startsWith(RESERVED_USER)
+                    && !hash.isEmpty()
+                    && hit.at("/_source/enabled").asBoolean()) {
                 users.put(id.substring(RESERVED_USER.length()), hash);
             }
         }
@@ -137,13 +155,16 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     @Override
     public Reply<List<String>> certificateSerials() {
-        return cluster.certificates(node).then(certificates -> Reply.answer(
-                certificates.stream().map(ElasticsearchApi.NodeCertificate::serial).toList()));
+        return cluster.certificates(node)
+                .then(certificates -> Reply.answer(certificates.stream()
+                        .map(ElasticsearchApi.NodeCertificate::serial)
+                        .toList()));
     }
 
     @Override
     public Reply<Done> flush() {
-        return client.ask(Request.post("/_flush?expand_wildcards=open,hidden", Optional.empty(), JsonNode.class, any -> new Done())
+        return client.ask(Request.post(
+                        "/_flush?expand_wildcards=open,hidden", Optional.empty(), JsonNode.class, any -> new Done())
                 .as(Limits.Kind.SLOW));
     }
 

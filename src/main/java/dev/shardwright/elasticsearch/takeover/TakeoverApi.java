@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 /** The requests of the command takeover, in the words of both owners' nodes. A call never throws. */
 public interface TakeoverApi {
     /** What decides whether a node may stop. */

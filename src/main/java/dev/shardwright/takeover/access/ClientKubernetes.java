@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.access;
 
-import java.net.URLEncoder;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.objects.Json;
@@ -8,12 +9,13 @@ import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The API server of a kubeconfig. */
 public final class ClientKubernetes implements Kubernetes {
     private final KubernetesClient client;
@@ -35,7 +37,9 @@ public final class ClientKubernetes implements Kubernetes {
         String query = kind == Kind.SECRET ? "?fieldSelector=" + encoded("type!=helm.sh/release.v1") : "";
         return read(path(kind) + query).stream()
                 .flatMap(list -> list.path("items").valueStream())
-                .map(item -> new KubeObject(kind, ((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.toString())))
+                .map(item -> new KubeObject(
+                        kind,
+                        ((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.toString())))
                 .toList();
     }
 
@@ -61,8 +65,11 @@ public final class ClientKubernetes implements Kubernetes {
 
     @Override
     public void delete(KubeObject object) {
-        Map<String, String> preconditions = Map.of("uid", object.uid(), "resourceVersion", object.text("/metadata/resourceVersion"));
-        send("DELETE", path(object.kind()) + "/" + encoded(object.name()),
+        Map<String, String> preconditions =
+                Map.of("uid", object.uid(), "resourceVersion", object.text("/metadata/resourceVersion"));
+        send(
+                "DELETE",
+                path(object.kind()) + "/" + encoded(object.name()),
                 Json.of(Map.of("apiVersion", "v1", "kind", "DeleteOptions", "preconditions", preconditions)));
     }
 
@@ -70,18 +77,36 @@ public final class ClientKubernetes implements Kubernetes {
     public boolean may(String verb, Kind kind, String resource) {
         String[] parts = resource.split("/", 2);
         Map<String, String> attributes = Map.of(
-                "verb", verb, "group", kind.group(), "resource", parts[0], "subresource", parts.length > 1 ? parts[1] : "",
-                "namespace", kind == Kind.VOLUME ? "" : namespace);
+                "verb",
+                verb,
+                "group",
+                kind.group(),
+                "resource",
+                parts[0],
+                "subresource",
+                parts.length > 1 ? parts[1] : "",
+                "namespace",
+                kind == Kind.VOLUME ? "" : namespace);
         JsonNode review = Json.of(Map.of(
-                "apiVersion", "authorization.k8s.io/v1", "kind", "SelfSubjectAccessReview", "spec", Map.of("resourceAttributes", attributes)));
-        return send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review).at("/status/allowed").asBoolean();
+                "apiVersion",
+                "authorization.k8s.io/v1",
+                "kind",
+                "SelfSubjectAccessReview",
+                "spec",
+                Map.of("resourceAttributes", attributes)));
+        return send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review)
+                .at("/status/allowed")
+                .asBoolean();
     }
 
     @Override
     public Optional<Boolean> hasOperator() {
         try {
-            return read("/apis/coordination.k8s.io/v1/leases?fieldSelector=" + encoded("metadata.name=shardwright-operator"))
-                    .map(list -> list.path("items").valueStream().anyMatch(lease -> !lease.at("/spec/holderIdentity").asText("").isEmpty()));
+            return read("/apis/coordination.k8s.io/v1/leases?fieldSelector="
+                            + encoded("metadata.name=shardwright-operator"))
+                    .map(list -> list.path("items").valueStream().anyMatch(lease -> !lease.at("/spec/holderIdentity")
+                            .asText("")
+                            .isEmpty()));
         } catch (KubernetesFailure e) {
             return Optional.empty();
         }
@@ -101,16 +126,21 @@ public final class ClientKubernetes implements Kubernetes {
     }
 
     private static ObjectNode parse(String answer) {
-        return Json.read(answer, ObjectNode.class).orElseThrow(() -> new KubernetesFailure(0, "the answer of the API server is not JSON"));
+        return Json.read(answer, ObjectNode.class)
+                .orElseThrow(() -> new KubernetesFailure(0, "the answer of the API server is not JSON"));
     }
 
     private String call(Supplier<String> request) {
         try {
             return request.get();
         } catch (KubernetesClientException e) {
-            throw new KubernetesFailure(e.getCode(), e.getStatus() != null
-                    ? e.getStatus().getMessage()
-                    : "no answer from " + client.getMasterUrl() + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            throw new KubernetesFailure(
+                    e.getCode(),
+                    e.getStatus() != null
+                            ? e.getStatus().getMessage()
+                            : "no answer from " + client.getMasterUrl() + ": "
+                                    + Objects.requireNonNullElse(e.getCause(), e)
+                                            .getMessage());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import java.util.List;
 import java.util.Optional;
+
 /** The API server, with the user's rights, for one namespace. Each method can throw a {@link KubernetesFailure}. */
 public interface Kubernetes {
     String namespace();

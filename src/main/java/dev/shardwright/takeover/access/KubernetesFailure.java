@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.access;
 
 import java.io.Serial;
+
 /** A request to the API server has failed. */
 public final class KubernetesFailure extends RuntimeException {
     @Serial

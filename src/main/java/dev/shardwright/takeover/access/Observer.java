@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+
 /** Reads Kubernetes, and finds a node that answers. */
 public record Observer(Kubernetes kubernetes, PodConnections connections) {
     private static final int MOST_PODS = 3;
@@ -31,7 +32,8 @@ public record Observer(Kubernetes kubernetes, PodConnections connections) {
                 all.addAll(kubernetes.list(kind));
             }
         }
-        volumes.apply(new Namespace(kubernetes.namespace(), all)).forEach(name -> kubernetes.get(Kind.VOLUME, name).ifPresent(all::add));
+        volumes.apply(new Namespace(kubernetes.namespace(), all))
+                .forEach(name -> kubernetes.get(Kind.VOLUME, name).ifPresent(all::add));
         return new Namespace(kubernetes.namespace(), all);
     }
 
@@ -60,6 +62,10 @@ public record Observer(Kubernetes kubernetes, PodConnections connections) {
 
     /** Empty if the pod does not answer. */
     public List<String> serials(Namespace namespace, String pod, Login login) {
-        return namespace.get(Kind.POD, pod).flatMap(found -> connections.to(found, login).certificateSerials().asOptional()).orElse(List.of());
+        return namespace
+                .get(Kind.POD, pod)
+                .flatMap(found ->
+                        connections.to(found, login).certificateSerials().asOptional())
+                .orElse(List.of());
     }
 }

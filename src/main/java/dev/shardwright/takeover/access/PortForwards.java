@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 /** Reaches pods through the API server, from a port on the loopback address. TLS is verified up to the node. */
 public final class PortForwards implements PodConnections, AutoCloseable {
     private record Open(String uid, Login login, LocalPortForward forward, HttpTakeover api) {}

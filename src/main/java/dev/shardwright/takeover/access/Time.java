@@ -2,6 +2,7 @@ package dev.shardwright.takeover.access;
 
 import java.time.Duration;
 import java.time.Instant;
+
 /** The clock of a takeover. */
 public interface Time {
     Time REAL = new Time() {

@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.objects;
 
 import java.util.Optional;
+
 /** A key of a Secret or a ConfigMap. */
 public record DataKey(Kind kind, String name, String key) {
     public Optional<String> text(Namespace namespace) {

@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.objects;
 
 import dev.shardwright.kubernetes.Names;
+
 /** The kinds of Kubernetes objects that a takeover reads. */
 public enum Kind {
     // In the order in which they are read: an object comes before those that its controller creates.

@@ -1,5 +1,7 @@
 package dev.shardwright.takeover.objects;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,12 +10,15 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** A Kubernetes object as JSON, so that a write keeps all fields of its owner. It is never changed in place. */
 public record KubeObject(Kind kind, ObjectNode json) {
     /** An object that does not exist yet. */
     public static KubeObject of(Kind kind, String name, Map<String, String> labels) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("apiVersion", kind.apiVersion()).put("kind", kind.toString());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", kind.apiVersion())
+                .put("kind", kind.toString());
         json.putObject("metadata").put("name", name).set("labels", Json.of(labels));
         return new KubeObject(kind, json);
     }
@@ -59,7 +64,8 @@ public record KubeObject(Kind kind, ObjectNode json) {
 
     /** Whether its controller has seen the last change of the spec. */
     public boolean isObserved() {
-        return at("/status/observedGeneration").asLong(-1) >= at("/metadata/generation").asLong();
+        return at("/status/observedGeneration").asLong(-1)
+                >= at("/metadata/generation").asLong();
     }
 
     /** The condition of this type, if it is true. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+
 /** The objects of a namespace, and the volumes of its claims. */
 public final class Namespace {
     private final String name;
@@ -13,7 +14,8 @@ public final class Namespace {
 
     public Namespace(String name, Collection<KubeObject> all) {
         this.name = name;
-        all.forEach(object -> objects.computeIfAbsent(object.kind(), kind -> new TreeMap<>()).put(object.name(), object));
+        all.forEach(object ->
+                objects.computeIfAbsent(object.kind(), kind -> new TreeMap<>()).put(object.name(), object));
     }
 
     public String name() {

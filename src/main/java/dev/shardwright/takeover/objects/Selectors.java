@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** Label selectors. */
 public final class Selectors {
     private Selectors() {}
@@ -20,7 +21,8 @@ public final class Selectors {
 
     private static boolean holds(JsonNode expression, Map<String, String> labels) {
         String value = labels.get(expression.path("key").asText());
-        boolean listed = expression.path("values").valueStream().anyMatch(one -> one.asText().equals(value));
+        boolean listed = expression.path("values").valueStream().anyMatch(one -> one.asText()
+                .equals(value));
         return switch (expression.path("operator").asText()) {
             case "In" -> listed;
             case "NotIn" -> !listed;

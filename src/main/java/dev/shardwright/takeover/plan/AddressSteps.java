@@ -6,13 +6,13 @@ import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.objects.Selectors;
+import dev.shardwright.takeover.plan.TakeoverRecord.Address;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import dev.shardwright.takeover.plan.TakeoverRecord.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import dev.shardwright.takeover.plan.TakeoverRecord.Address;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
-import dev.shardwright.takeover.plan.TakeoverRecord.Route;
 
 /**
  * Keeps the old Services working. Each selects the side that has more of its nodes. A label for both sides would be
@@ -30,11 +30,15 @@ final class AddressSteps {
     }
 
     private static Side sideWithout(Situation s, Address address, Node leaving) {
-        List<Node> nodes = s.record().nodes().stream().filter(node -> address.pools().contains(node.pool())).toList();
+        List<Node> nodes = s.record().nodes().stream()
+                .filter(node -> address.pools().contains(node.pool()))
+                .toList();
         if (address.namesPods()) {
             return nodes.stream().anyMatch(node -> s.isWanted(Side.OLD, node)) ? Side.OLD : Side.NEW;
         }
-        long staying = nodes.stream().filter(node -> !node.equals(leaving) && s.isWanted(s.from(), node)).count();
+        long staying = nodes.stream()
+                .filter(node -> !node.equals(leaving) && s.isWanted(s.from(), node))
+                .count();
         long arrived = nodes.stream().filter(node -> s.isWanted(s.to(), node)).count();
         return staying > arrived ? s.from() : s.to();
     }
@@ -42,29 +46,36 @@ final class AddressSteps {
     /** Before an old pod starts again. */
     static Optional<Step> namePod(Situation s, Node node) {
         return s.record().addresses().stream()
-                .filter(address -> s.to() == Side.OLD && address.namesPods() && address.pools().contains(node.pool()))
+                .filter(address -> s.to() == Side.OLD
+                        && address.namesPods()
+                        && address.pools().contains(node.pool()))
                 .flatMap(address -> route(s, address, Side.OLD).stream())
                 .findFirst();
     }
 
     static Optional<Step> allTo(Situation s, Side side) {
-        return s.record().addresses().stream().flatMap(address -> route(s, address, side).stream()).findFirst();
+        return s.record().addresses().stream()
+                .flatMap(address -> route(s, address, side).stream())
+                .findFirst();
     }
 
     private static Optional<Step> route(Situation s, Address address, Side side) {
         Route route = side == Side.OLD ? address.before() : address.after();
-        return s.namespace().get(Kind.SERVICE, address.service())
+        return s.namespace()
+                .get(Kind.SERVICE, address.service())
                 .filter(service -> !Json.texts(service.at("/spec/selector")).equals(route.selector()))
                 .map(service -> {
                     String text = "Let " + service + " select the " + (side == Side.OLD ? "old" : "new") + " pods";
                     KubeObject changed = service.with(json -> {
                         json.withObject("/spec").set("selector", Json.of(route.selector()));
                         for (JsonNode port : json.at("/spec/ports")) {
-                            Optional.ofNullable(route.targetPorts().get(port.path("port").asText()))
+                            Optional.ofNullable(route.targetPorts()
+                                            .get(port.path("port").asText()))
                                     .ifPresent(target -> ((ObjectNode) port).set("targetPort", target));
                         }
                     });
-                    boolean servesClients = !s.record().fullStop() && !service.text("/spec/clusterIP").equals("None");
+                    boolean servesClients = !s.record().fullStop()
+                            && !service.text("/spec/clusterIP").equals("None");
                     return servesClients ? new Step.Reroute(text, changed) : new Step.Write(text, changed);
                 });
     }
@@ -87,11 +98,14 @@ final class AddressSteps {
     static Optional<Step> returnPods(Situation s, Optional<Node> stopping) {
         return s.record().nodes().stream()
                 .filter(node -> s.isWanted(Side.OLD, node) && !stopping.equals(Optional.of(node)))
-                .flatMap(node -> s.pod(Side.OLD, node)
-                        .filter(pod -> !pod.labels().keySet().containsAll(spareLabels(s, node).keySet()))
+                .flatMap(node -> s
+                        .pod(Side.OLD, node)
+                        .filter(pod -> !pod.labels()
+                                .keySet()
+                                .containsAll(spareLabels(s, node).keySet()))
                         .<Step>map(pod -> new Step.Write(
-                                "Return " + pod + " to its Service",
-                                pod.with(json -> spareLabels(s, node).forEach(json.withObject("/metadata/labels")::put))))
+                                "Return " + pod + " to its Service", pod.with(json -> spareLabels(s, node)
+                                        .forEach(json.withObject("/metadata/labels")::put))))
                         .stream())
                 .findFirst();
     }
@@ -103,10 +117,13 @@ final class AddressSteps {
             s.record().addresses().stream()
                     .filter(address -> address.pools().contains(node.pool()))
                     .forEach(address -> spare.putAll(address.before().selector()));
-            spare.keySet().removeAll(Json.texts(set.at("/spec/selector/matchLabels")).keySet());
+            spare.keySet()
+                    .removeAll(Json.texts(set.at("/spec/selector/matchLabels")).keySet());
             spare.keySet().removeAll(s.record().podLabels().keySet());
-            s.namespace().all(Kind.NETWORK_POLICY).forEach(policy -> policy.at("/spec").findValues("matchLabels")
-                    .forEach(labels -> spare.keySet().removeAll(Json.texts(labels).keySet())));
+            s.namespace().all(Kind.NETWORK_POLICY).forEach(policy -> policy.at("/spec")
+                    .findValues("matchLabels")
+                    .forEach(labels ->
+                            spare.keySet().removeAll(Json.texts(labels).keySet())));
         });
         return spare;
     }

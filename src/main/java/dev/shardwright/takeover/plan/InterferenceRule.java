@@ -9,31 +9,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Finds whatever would undo a step of a takeover. It is checked before each step. */
 public final class InterferenceRule {
     private static final String MANAGED = "eck.k8s.elastic.co/managed";
 
     private InterferenceRule() {}
 
-    public static List<String> find(SourceKind kind, String name, List<NodeSet> sets, Namespace namespace, boolean gitOpsSuspended) {
+    public static List<String> find(
+            SourceKind kind, String name, List<NodeSet> sets, Namespace namespace, boolean gitOpsSuspended) {
         List<String> found = new ArrayList<>();
         Optional<KubeObject> eck = namespace.get(Kind.ECK, name).filter(any -> kind == SourceKind.ECK);
-        eck.filter(resource -> !"false".equals(resource.annotations().get(MANAGED))).ifPresent(resource -> found.add(
-                "ECK manages " + resource + ", and would start each stopped node again. Run: kubectl annotate -n " + namespace.name()
+        eck.filter(resource -> !"false".equals(resource.annotations().get(MANAGED)))
+                .ifPresent(resource -> found.add("ECK manages " + resource
+                        + ", and would start each stopped node again. Run: kubectl annotate -n " + namespace.name()
                         + " elasticsearch " + name + " --overwrite " + MANAGED + "=false"));
         Stream.concat(eck.stream(), sets.stream().map(NodeSet::statefulSet))
                 .filter(object -> !gitOpsSuspended)
-                .flatMap(object -> tracker(object).map(tool -> tool + " tracks " + object + ", and would undo the steps. Suspend its"
-                        + " synchronization, without pruning, and add --gitops-suspended.").stream())
+                .flatMap(object -> tracker(object)
+                        .map(tool -> tool + " tracks " + object + ", and would undo the steps. Suspend its"
+                                + " synchronization, without pruning, and add --gitops-suspended.")
+                        .stream())
                 .findFirst()
                 .ifPresent(found::add);
         for (NodeSet set : sets) {
             namespace.all(Kind.AUTOSCALER).stream()
                     .filter(scaler -> scaler.text("/spec/scaleTargetRef/kind").equals("StatefulSet")
                             && scaler.text("/spec/scaleTargetRef/name").equals(set.name()))
-                    .forEach(scaler -> found.add(scaler + " scales " + set + ", and would start stopped nodes again. Delete it."));
-            if (set.statefulSet().text("/spec/persistentVolumeClaimRetentionPolicy/whenScaled").equals("Delete")) {
-                found.add(set + " deletes the claims of stopped pods. Set spec.persistentVolumeClaimRetentionPolicy.whenScaled to Retain.");
+                    .forEach(scaler ->
+                            found.add(scaler + " scales " + set + ", and would start stopped nodes again. Delete it."));
+            if (set.statefulSet()
+                    .text("/spec/persistentVolumeClaimRetentionPolicy/whenScaled")
+                    .equals("Delete")) {
+                found.add(
+                        set
+                                + " deletes the claims of stopped pods. Set spec.persistentVolumeClaimRetentionPolicy.whenScaled to Retain.");
             }
         }
         return found;

@@ -5,6 +5,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.SourceKind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /** Removes from the cluster state what the takeover or the old owner has put there. */
 public final class Leftovers {
@@ -26,23 +26,29 @@ public final class Leftovers {
     private static final String REASON_OF_ECK_PODS = "pre-stop hook";
 
     /** ECK's autoscaler sets them. */
-    private static final List<String> OF_ECK =
-            List.of("xpack.ml.max_ml_node_size", "xpack.ml.max_lazy_ml_nodes", "xpack.ml.use_auto_machine_memory_percent");
+    private static final List<String> OF_ECK = List.of(
+            "xpack.ml.max_ml_node_size", "xpack.ml.max_lazy_ml_nodes", "xpack.ml.use_auto_machine_memory_percent");
 
     private Leftovers() {}
 
     public static boolean isRemovable(Shutdowns.Entry entry) {
-        return entry.type().equalsIgnoreCase("restart") && Set.of(REASON, REASON_OF_ECK_PODS).contains(entry.reason());
+        return entry.type().equalsIgnoreCase("restart")
+                && Set.of(REASON, REASON_OF_ECK_PODS).contains(entry.reason());
     }
 
     /** A registration keeps a running node out of the Services. */
     static Optional<Step> registrations(Situation s, Optional<Node> stopping) {
-        return s.facts().stream().flatMap(facts -> facts.registrations().stream())
+        return s.facts().stream()
+                .flatMap(facts -> facts.registrations().stream())
                 .filter(Leftovers::isRemovable)
-                .flatMap(entry -> s.record().nodes().stream().filter(node -> node.id().equals(entry.nodeId())))
+                .flatMap(entry ->
+                        s.record().nodes().stream().filter(node -> node.id().equals(entry.nodeId())))
                 .filter(node -> !stopping.equals(Optional.of(node)) && s.runs(s.sideOf(node), node))
                 .findFirst()
-                .map(node -> new Step.ForgetShutdown("Remove the registered restart of " + node.on(s.sideOf(node)).pod(), node.id()));
+                .map(node -> new Step.ForgetShutdown(
+                        "Remove the registered restart of "
+                                + node.on(s.sideOf(node)).pod(),
+                        node.id()));
     }
 
     static boolean holdsReplicas(ClusterFacts facts) {
@@ -64,14 +70,18 @@ public final class Leftovers {
         facts.settings().forEach((key, value) -> {
             boolean excludesNobody = key.equals(EXCLUDED_NAMES) && !namesAny(value, members);
             boolean isDefault = key.equals(ALLOCATION) && value.equals("all");
-            if (excludesNobody || isDefault || (OF_ECK.contains(key) && s.record().sourceKind() == SourceKind.ECK)) {
+            if (excludesNobody
+                    || isDefault
+                    || (OF_ECK.contains(key) && s.record().sourceKind() == SourceKind.ECK)) {
                 keys.add(key);
             }
         });
         List<ClusterView.VotingExclusion> exclusions = facts.view().votingExclusions();
         if (!keys.isEmpty()) {
-            return Optional.of(new Step.RemoveSettings("Remove the old owner's settings " + String.join(", ", keys), keys));
-        } else if (!exclusions.isEmpty() && exclusions.stream().noneMatch(excluded -> members.contains(excluded.nodeId()))) {
+            return Optional.of(
+                    new Step.RemoveSettings("Remove the old owner's settings " + String.join(", ", keys), keys));
+        } else if (!exclusions.isEmpty()
+                && exclusions.stream().noneMatch(excluded -> members.contains(excluded.nodeId()))) {
             return Optional.of(new Step.ClearVotingExclusions("Remove the voting exclusions of nodes that have left"));
         } else if (facts.hasDesiredNodes()) {
             return Optional.of(new Step.RemoveDesiredNodes("Remove the old owner's list of desired nodes"));
@@ -79,12 +89,13 @@ public final class Leftovers {
         return facts.registrations().stream()
                 .filter(entry -> isRemovable(entry) || !members.contains(entry.nodeId()))
                 .findFirst()
-                .map(entry -> new Step.ForgetShutdown("Remove the shutdown record of the node " + entry.nodeId(), entry.nodeId()));
+                .map(entry -> new Step.ForgetShutdown(
+                        "Remove the shutdown record of the node " + entry.nodeId(), entry.nodeId()));
     }
 
     /** Whether the value of an allocation filter matches one of these names. */
     public static boolean namesAny(String filter, Collection<String> names) {
-        return Stream.of(filter.split(",")).map(String::strip)
-                .anyMatch(pattern -> names.stream().anyMatch(name -> Wildcards.match(pattern, name)));
+        return Stream.of(filter.split(",")).map(String::strip).anyMatch(pattern -> names.stream()
+                .anyMatch(name -> Wildcards.match(pattern, name)));
     }
 }

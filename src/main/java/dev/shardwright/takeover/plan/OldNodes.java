@@ -7,16 +7,16 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.PemBlocks;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import dev.shardwright.takeover.plan.TakeoverRecord.TrustFile;
 import dev.shardwright.takeover.source.SourceKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
-import dev.shardwright.takeover.plan.TakeoverRecord.TrustFile;
 
 /** Lets the old nodes of a rolling takeover trust and find the new ones, by files that they read without a restart. */
 final class OldNodes {
@@ -68,7 +68,10 @@ final class OldNodes {
         if (s.record().fullStop()) {
             return Optional.empty();
         }
-        List<String> serials = PemBlocks.of(published(s).orElseThrow()).stream().flatMap(pem -> CertificateInfo.parse(pem).stream()).map(CertificateInfo::serial).toList();
+        List<String> serials = PemBlocks.of(published(s).orElseThrow()).stream()
+                .flatMap(pem -> CertificateInfo.parse(pem).stream())
+                .map(CertificateInfo::serial)
+                .toList();
         String mark = Digest.shortOf(serials);
         List<Node> lacking = s.record().nodes().stream()
                 .filter(node -> !s.serialsOf().apply(node.before().pod()).containsAll(serials))
@@ -78,8 +81,11 @@ final class OldNodes {
                 .flatMap(node -> s.pod(Side.OLD, node).stream())
                 .filter(pod -> !mark.equals(pod.annotations().get(Labels.SECRETS_CHANGED)))
                 .findFirst()
-                .<Step>map(pod -> new Step.Write("Let Kubernetes update the files of " + pod, pod.withAnnotation(Labels.SECRETS_CHANGED, mark)))
-                .or(() -> lacking.stream().findFirst().map(node -> new Step.Wait(node.before().pod() + " to have the operator's authority")));
+                .<Step>map(pod -> new Step.Write(
+                        "Let Kubernetes update the files of " + pod, pod.withAnnotation(Labels.SECRETS_CHANGED, mark)))
+                .or(() -> lacking.stream()
+                        .findFirst()
+                        .map(node -> new Step.Wait(node.before().pod() + " to have the operator's authority")));
     }
 
     /** ECK lists the IP addresses of its master pods, and updates them only while it manages the cluster. */
@@ -93,7 +99,8 @@ final class OldNodes {
         DataKey key = new DataKey(Kind.CONFIG_MAP, record.sourceName() + "-es-unicast-hosts", "unicast_hosts.txt");
         // After a way back, the IP addresses are outdated until ECK runs again. So the old Services stay in the list.
         List<String> listed = wanted ? hosts : record.seedHosts();
-        return change(s, key, "Update the seed hosts in ", text -> Stream.concat(text.lines().filter(line -> !hosts.contains(line)), listed.stream())
+        return change(s, key, "Update the seed hosts in ", text -> Stream.concat(
+                        text.lines().filter(line -> !hosts.contains(line)), listed.stream())
                 .collect(Collectors.joining("\n")));
     }
 }

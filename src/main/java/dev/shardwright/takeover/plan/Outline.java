@@ -1,11 +1,11 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.takeover.plan.TakeoverRecord.Address;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.SourceKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import dev.shardwright.takeover.plan.TakeoverRecord.Address;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /** Describes a whole takeover for people. */
 public final class Outline {
@@ -17,18 +17,25 @@ public final class Outline {
         List<Node> nodes = forwards ? record.nodes() : record.nodes().reversed();
         List<String> steps = new ArrayList<>();
         if (forwards) {
-            nodes.stream().filter(Node::keepsVolume).forEach(node -> steps.add("Set the reclaim policy of PersistentVolume " + node.volume() + " to Retain"));
+            nodes.stream()
+                    .filter(Node::keepsVolume)
+                    .forEach(node ->
+                            steps.add("Set the reclaim policy of PersistentVolume " + node.volume() + " to Retain"));
             steps.add("Create ElasticCluster " + record.cluster() + " without nodes, and wait for the operator");
-            record.trust().forEach(file -> steps.add("Add the operator's authority for transport to " + file.key() + ", and wait until the old nodes have it"));
+            record.trust()
+                    .forEach(file -> steps.add("Add the operator's authority for transport to " + file.key()
+                            + ", and wait until the old nodes have it"));
             if (record.sourceKind() == SourceKind.ECK) {
                 steps.add("Add the Services of the master nodes to ECK's seed hosts");
             }
         }
-        String services = "Let the Services " + record.addresses().stream().map(Address::service).collect(Collectors.joining(", "))
-                + " select the " + (forwards ? "new" : "old") + " pods";
+        String services = "Let the Services "
+                + record.addresses().stream().map(Address::service).collect(Collectors.joining(", ")) + " select the "
+                + (forwards ? "new" : "old") + " pods";
         if (record.fullStop()) {
             steps.add("Flush, and allocate no replicas until all nodes are back");
-            nodes.forEach(node -> steps.add("Stop " + node.on(record.to().other()).pod()));
+            nodes.forEach(
+                    node -> steps.add("Stop " + node.on(record.to().other()).pod()));
             nodes.forEach(node -> steps.add(move(node, record.to())));
             steps.add(services);
             nodes.forEach(node -> steps.add("Start " + node.on(record.to()).pod()));
@@ -36,34 +43,47 @@ public final class Outline {
         } else {
             steps.add(services + ", each when half of its nodes have moved");
             for (Node node : nodes) {
-                steps.add("Wait until it is safe, flush, register the restart, and stop " + node.on(record.to().other()).pod());
+                steps.add("Wait until it is safe, flush, register the restart, and stop "
+                        + node.on(record.to().other()).pod());
                 steps.add(move(node, record.to()));
-                steps.add("Start " + node.on(record.to()).pod() + ", wait until it has joined, and remove the registration");
+                steps.add("Start " + node.on(record.to()).pod()
+                        + ", wait until it has joined, and remove the registration");
             }
         }
         record.trust().forEach(file -> steps.add("Remove the operator's authority from " + file.key()));
         if (forwards) {
             steps.add("Remove the old owner's settings, exclusions and shutdown records from the cluster");
             if (record.sourceKind() == SourceKind.ECK) {
-                steps.add("Remove ECK as the owner of the Services and Secrets that clients use, and remove ECK's own users");
+                steps.add(
+                        "Remove ECK as the owner of the Services and Secrets that clients use, and remove ECK's own users");
             }
             steps.add("Remove spec.takeover and the old authority from ElasticCluster " + record.cluster());
         } else {
-            steps.add("Delete ElasticCluster " + record.cluster() + ", its claims without a volume, and the copies of Secrets");
+            steps.add("Delete ElasticCluster " + record.cluster()
+                    + ", its claims without a volume, and the copies of Secrets");
         }
         return steps;
     }
 
     private static String move(Node node, Side to) {
         if (!node.keepsVolume()) {
-            return to == Side.NEW ? "Create the empty claim " + node.after().claim() : "Keep the claim " + node.after().claim();
+            return to == Side.NEW
+                    ? "Create the empty claim " + node.after().claim()
+                    : "Keep the claim " + node.after().claim();
         }
-        return "Bind PersistentVolume " + node.volume() + " to the claim " + node.on(to).claim();
+        return "Bind PersistentVolume " + node.volume() + " to the claim "
+                + node.on(to).claim();
     }
 
     static String afterwards(TakeoverRecord record) {
-        String sets = record.nodes().stream().map(node -> node.before().statefulSet()).distinct().collect(Collectors.joining(" "));
-        String claims = record.nodes().stream().filter(Node::keepsVolume).map(node -> node.before().claim()).collect(Collectors.joining(" "));
+        String sets = record.nodes().stream()
+                .map(node -> node.before().statefulSet())
+                .distinct()
+                .collect(Collectors.joining(" "));
+        String claims = record.nodes().stream()
+                .filter(Node::keepsVolume)
+                .map(node -> node.before().claim())
+                .collect(Collectors.joining(" "));
         String removal = record.sourceKind() == SourceKind.ECK
                 ? "  kubectl delete elasticsearch " + record.sourceName() + "\n"
                 : "  kubectl delete statefulset " + sets + "\n"
@@ -77,7 +97,8 @@ public final class Outline {
     public static String afterRollback(TakeoverRecord record) {
         return "All nodes run with " + record.sourceKind() + " again. The volumes keep the reclaim policy Retain."
                 + (record.sourceKind() == SourceKind.ECK
-                        ? "\nLet ECK manage them again: kubectl annotate elasticsearch " + record.sourceName() + " eck.k8s.elastic.co/managed-"
+                        ? "\nLet ECK manage them again: kubectl annotate elasticsearch " + record.sourceName()
+                                + " eck.k8s.elastic.co/managed-"
                         : "");
     }
 }

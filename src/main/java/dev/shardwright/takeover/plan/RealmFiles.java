@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Removes users and roles from a Secret with the files of a file realm. */
 public final class RealmFiles {
     public static final String USERS = "users";
@@ -28,21 +29,31 @@ public final class RealmFiles {
 
     public static KubeObject without(KubeObject secret, Predicate<String> user, Predicate<String> role) {
         StringBuilder users = new StringBuilder();
-        entries(secret.data(USERS).orElse("")).forEach((name, hash) -> users.append(user.test(name) ? "" : name + ":" + hash + "\n"));
+        entries(secret.data(USERS).orElse(""))
+                .forEach((name, hash) -> users.append(user.test(name) ? "" : name + ":" + hash + "\n"));
         StringBuilder members = new StringBuilder();
         entries(secret.data(USERS_ROLES).orElse("")).forEach((name, list) -> {
-            String kept = Stream.of(list.split(",")).map(String::strip).filter(user.negate()).distinct().collect(Collectors.joining(","));
+            String kept = Stream.of(list.split(","))
+                    .map(String::strip)
+                    .filter(user.negate())
+                    .distinct()
+                    .collect(Collectors.joining(","));
             members.append(kept.isEmpty() ? "" : name + ":" + kept + "\n");
         });
         ObjectNode roles = secret.data(ROLES).flatMap(Json::readYaml).orElse(JsonNodeFactory.instance.objectNode());
         roles.remove(roles.propertyStream().map(Map.Entry::getKey).filter(role).toList());
-        return secret.withData(USERS, users.toString()).withData(USERS_ROLES, members.toString()).withData(ROLES, Json.yaml(roles));
+        return secret.withData(USERS, users.toString())
+                .withData(USERS_ROLES, members.toString())
+                .withData(ROLES, Json.yaml(roles));
     }
 
     /** The lines name:value of a file. The values of a name that has several lines are joined with commas. */
     public static Map<String, String> entries(String file) {
         Map<String, String> entries = new TreeMap<>();
-        file.lines().map(String::strip).filter(line -> !line.startsWith("#") && line.contains(":")).map(line -> line.split(":", 2))
+        file.lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("#") && line.contains(":"))
+                .map(line -> line.split(":", 2))
                 .forEach(parts -> entries.merge(parts[0], parts[1], (first, second) -> first + "," + second));
         return entries;
     }

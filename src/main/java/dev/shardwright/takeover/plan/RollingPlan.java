@@ -1,7 +1,7 @@
 package dev.shardwright.takeover.plan;
 
-import java.util.Optional;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import java.util.Optional;
 
 /** Moves one node at a time. Both directions have the same steps. */
 final class RollingPlan {
@@ -15,7 +15,8 @@ final class RollingPlan {
         if (between.isPresent()) {
             return between.map(node -> start(s, node));
         }
-        Optional<Node> leaving = s.order().stream().filter(node -> s.isWanted(s.from(), node)).findFirst();
+        Optional<Node> leaving =
+                s.order().stream().filter(node -> s.isWanted(s.from(), node)).findFirst();
         Optional<Step> held = leaving.flatMap(node -> StopRule.check(s, node));
         Optional<Node> stopping = leaving.filter(node -> held.isEmpty());
         return Leftovers.registrations(s, stopping)
@@ -31,10 +32,14 @@ final class RollingPlan {
     }
 
     private static Optional<Step> register(Situation s, Node node) {
-        boolean registered = s.facts().stream().flatMap(facts -> facts.registrations().stream())
+        boolean registered = s.facts().stream()
+                .flatMap(facts -> facts.registrations().stream())
                 .anyMatch(entry -> entry.nodeId().equals(node.id()));
         return node.keepsVolume() && s.isMember(s.from(), node) && !registered
-                ? Optional.of(new Step.RegisterRestart("Flush, and register the restart of " + node.on(s.from()).pod(), node.id()))
+                ? Optional.of(new Step.RegisterRestart(
+                        "Flush, and register the restart of "
+                                + node.on(s.from()).pod(),
+                        node.id()))
                 : Optional.empty();
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.KubeObject;
-import java.util.Optional;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import java.util.Optional;
 
 /** Stops and starts nodes by the size of their pool. */
 final class ScaleSteps {
@@ -21,11 +21,16 @@ final class ScaleSteps {
 
     private static Step scale(Situation s, Side side, Node node, int replicas, String verb) {
         String set = node.on(side).statefulSet();
-        String text = verb + (s.record().fullStop() ? "the nodes of " + set : node.on(side).pod()) + ": set replicas to " + replicas;
+        String text = verb
+                + (s.record().fullStop() ? "the nodes of " + set : node.on(side).pod()) + ": set replicas to "
+                + replicas;
         Optional<KubeObject> scaled = side == Side.OLD
-                ? s.statefulSet(side, node).map(old -> old.with(json -> json.withObject("/spec").put("replicas", replicas)))
-                : s.cluster().filter(cluster -> pool(cluster.json(), node).isObject())
-                        .map(cluster -> cluster.with(json -> ((ObjectNode) pool(json, node)).put("replicas", replicas)));
+                ? s.statefulSet(side, node)
+                        .map(old -> old.with(json -> json.withObject("/spec").put("replicas", replicas)))
+                : s.cluster()
+                        .filter(cluster -> pool(cluster.json(), node).isObject())
+                        .map(cluster ->
+                                cluster.with(json -> ((ObjectNode) pool(json, node)).put("replicas", replicas)));
         return scaled.<Step>map(object -> new Step.Write(text, object))
                 .orElse(new Step.Blocked((side == Side.OLD ? "StatefulSet " + set : "The pool " + node.pool())
                         + " no longer exists. Create it again with 0 replicas, or move in the other direction."));

@@ -6,11 +6,11 @@ import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.NodeSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /**
  * Both sides of a takeover at one moment.
@@ -19,7 +19,10 @@ import dev.shardwright.takeover.plan.TakeoverRecord.Node;
  * @param serialsOf asks a pod for the serial numbers of its certificates
  */
 public record Situation(
-        TakeoverRecord record, Namespace namespace, Reply<ClusterFacts> reply, Function<String, List<String>> serialsOf) {
+        TakeoverRecord record,
+        Namespace namespace,
+        Reply<ClusterFacts> reply,
+        Function<String, List<String>> serialsOf) {
 
     Side to() {
         return record.to();
@@ -36,7 +39,9 @@ public record Situation(
 
     Step.Wait waitForAnswer() {
         return new Step.Wait("an answer of the cluster " + record.clusterUuid() + ": "
-                + (reply instanceof Reply.Failure<ClusterFacts> failure ? failure.message() : "another cluster answers"));
+                + (reply instanceof Reply.Failure<ClusterFacts> failure
+                        ? failure.message()
+                        : "another cluster answers"));
     }
 
     Optional<KubeObject> cluster() {
@@ -62,8 +67,14 @@ public record Situation(
     /** The number of nodes that a side asks for in the pool of this node. */
     int replicas(Side side, Node node) {
         return side == Side.OLD
-                ? statefulSet(side, node).map(set -> set.at("/spec/replicas").asInt()).orElse(0)
-                : cluster().map(cluster -> Json.entry(cluster.at("/spec/nodePools"), "name", node.pool()).path("replicas").asInt()).orElse(0);
+                ? statefulSet(side, node)
+                        .map(set -> set.at("/spec/replicas").asInt())
+                        .orElse(0)
+                : cluster()
+                        .map(cluster -> Json.entry(cluster.at("/spec/nodePools"), "name", node.pool())
+                                .path("replicas")
+                                .asInt())
+                        .orElse(0);
     }
 
     boolean isWanted(Side side, Node node) {
@@ -75,7 +86,9 @@ public record Situation(
         return !isWanted(side, node)
                 && pod(side, node).isEmpty()
                 && statefulSet(side, node).stream()
-                        .allMatch(set -> set.isObserved() && set.at("/spec/replicas").asInt() <= node.on(side).ordinal());
+                        .allMatch(set -> set.isObserved()
+                                && set.at("/spec/replicas").asInt()
+                                        <= node.on(side).ordinal());
     }
 
     /** Whether the cluster lists the node under the name that it has on this side. */
@@ -88,7 +101,11 @@ public record Situation(
     /** Whether it is in the cluster, and no controller is about to stop it. */
     boolean runs(Side side, Node node) {
         return isWanted(side, node)
-                && statefulSet(side, node).filter(set -> set.isObserved() && set.at("/spec/replicas").asInt() > node.on(side).ordinal()).isPresent()
+                && statefulSet(side, node)
+                        .filter(set -> set.isObserved()
+                                && set.at("/spec/replicas").asInt()
+                                        > node.on(side).ordinal())
+                        .isPresent()
                 && pod(side, node).filter(pod -> !pod.isDeleting()).isPresent()
                 && isMember(side, node);
     }
@@ -112,7 +129,8 @@ public record Situation(
         return record.nodes().stream()
                 .map(node -> node.before().statefulSet())
                 .distinct()
-                .flatMap(name -> namespace.get(Kind.STATEFUL_SET, name).flatMap(set -> NodeSet.of(set, namespace)).stream())
+                .flatMap(name ->
+                        namespace.get(Kind.STATEFUL_SET, name).flatMap(set -> NodeSet.of(set, namespace)).stream())
                 .toList();
     }
 }

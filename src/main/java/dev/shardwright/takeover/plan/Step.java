@@ -2,6 +2,7 @@ package dev.shardwright.takeover.plan;
 
 import dev.shardwright.takeover.objects.KubeObject;
 import java.util.List;
+
 /** What a takeover does next. The text is a line of its progress. */
 public sealed interface Step {
     String text();

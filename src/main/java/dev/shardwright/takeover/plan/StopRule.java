@@ -3,12 +3,12 @@ package dev.shardwright.takeover.plan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /** Whether nodes may stop now. Each method returns why not. Without an answer of the cluster, no running node stops. */
 final class StopRule {
@@ -32,15 +32,21 @@ final class StopRule {
         String pod = node.on(s.from()).pod();
         Set<String> onlyCopies = facts.onlyCopiesOn(pod);
         if (!onlyCopies.isEmpty()) {
-            return Optional.of(facts.health() == ClusterHealth.Status.GREEN
-                    ? new Step.Blocked(pod + " has the only copy of a shard of " + ShortList.of(onlyCopies) + ". Give these indices a replica.")
-                    : new Step.Wait("a second copy of the shards of " + ShortList.of(onlyCopies) + " on " + pod));
+            return Optional.of(
+                    facts.health() == ClusterHealth.Status.GREEN
+                            ? new Step.Blocked(pod + " has the only copy of a shard of " + ShortList.of(onlyCopies)
+                                    + ". Give these indices a replica.")
+                            : new Step.Wait(
+                                    "a second copy of the shards of " + ShortList.of(onlyCopies) + " on " + pod));
         }
         List<String> voters = facts.view().votingConfigNodeIds();
-        long left = facts.view().nodes().stream().filter(member -> !member.name().equals(pod) && voters.contains(member.id())).count();
+        long left = facts.view().nodes().stream()
+                .filter(member -> !member.name().equals(pod) && voters.contains(member.id()))
+                .count();
         return left * 2 > voters.size()
                 ? Optional.empty()
-                : Optional.of(new Step.Wait("a majority of voting master nodes without " + pod + ": " + left + " of " + voters.size()));
+                : Optional.of(new Step.Wait(
+                        "a majority of voting master nodes without " + pod + ": " + left + " of " + voters.size()));
     }
 
     /** For a full stop. */
@@ -52,19 +58,25 @@ final class StopRule {
 
     /** A node that has not joined can go back whatever the health is. */
     private static boolean servesNothing(Situation s, Node node) {
-        boolean hasProcess = s.pod(s.from(), node).filter(pod -> !pod.text("/status/phase").equals("Pending")).isPresent();
-        return s.facts().map(facts -> facts.member(node.on(s.from()).pod()).isEmpty()).orElse(!hasProcess);
+        boolean hasProcess = s.pod(s.from(), node)
+                .filter(pod -> !pod.text("/status/phase").equals("Pending"))
+                .isPresent();
+        return s.facts()
+                .map(facts -> facts.member(node.on(s.from()).pod()).isEmpty())
+                .orElse(!hasProcess);
     }
 
     private static Optional<Step> absent(Situation s, Predicate<Node> mustBeReady) {
         return s.order().stream()
-                .filter(node -> !s.runs(s.sideOf(node), node) || (mustBeReady.test(node) && !s.isReady(s.sideOf(node), node)))
+                .filter(node ->
+                        !s.runs(s.sideOf(node), node) || (mustBeReady.test(node) && !s.isReady(s.sideOf(node), node)))
                 .findFirst()
                 .map(node -> PodWaits.of(s, s.sideOf(node), node));
     }
 
     static Step waitForHealth(ClusterFacts facts, ClusterHealth.Status wanted) {
         long missing = facts.shards().stream().filter(copy -> !copy.isActive()).count();
-        return new Step.Wait("the health " + wanted.name().toLowerCase(Locale.ROOT) + ": " + missing + " shard copies have not started");
+        return new Step.Wait("the health " + wanted.name().toLowerCase(Locale.ROOT) + ": " + missing
+                + " shard copies have not started");
     }
 }

@@ -8,10 +8,10 @@ import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.source.SourceKind;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * What a takeover cannot observe again after it has begun. It is stored in a ConfigMap and has no secrets.
@@ -121,7 +121,9 @@ public record TakeoverRecord(
 
     /** Empty if it cannot be read. */
     public static Optional<TakeoverRecord> read(KubeObject configMap) {
-        return configMap.data(KEY).flatMap(text -> Json.read(text, TakeoverRecord.class))
+        return configMap
+                .data(KEY)
+                .flatMap(text -> Json.read(text, TakeoverRecord.class))
                 .filter(record -> record.phase() != null && record.resource() != null && record.nodes() != null);
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.source.NodeSet;
-import java.util.Optional;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
 
 /**
  * What the user has decided about a takeover.

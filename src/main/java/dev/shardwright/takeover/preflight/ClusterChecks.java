@@ -25,21 +25,26 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Checks what Elasticsearch says about itself. */
 final class ClusterChecks {
     private static final Duration RECENT = Duration.ofHours(24);
     private static final int MASTERS_FOR_ROLLING = 3;
-    private static final Pattern NAME_FILTER = Pattern.compile("(.*[.])?(require|include)[.]_(name|ip|host|host_ip|publish_ip)");
+    private static final Pattern NAME_FILTER =
+            Pattern.compile("(.*[.])?(require|include)[.]_(name|ip|host|host_ip|publish_ip)");
 
     private ClusterChecks() {}
 
     static void check(Survey survey, Findings findings) {
         if (survey.facts() instanceof Reply.Failure<ClusterFacts>(var problem, var message)) {
-            findings.obstacle("Elasticsearch gives no usable answer, so its state is not checked. " + message + switch (problem) {
-                case UNAUTHORIZED -> " Put the password of elastic into the key password of a Secret, and name it with --password-secret.";
-                case TLS -> " Name a PEM file with the certificate of the nodes, or of their authority, with --http-ca.";
-                default -> " Repair the cluster first.";
-            });
+            findings.obstacle("Elasticsearch gives no usable answer, so its state is not checked. " + message
+                    + switch (problem) {
+                        case UNAUTHORIZED ->
+                            " Put the password of elastic into the key password of a Secret, and name it with --password-secret.";
+                        case TLS ->
+                            " Name a PEM file with the certificate of the nodes, or of their authority, with --http-ca.";
+                        default -> " Repair the cluster first.";
+                    });
             return;
         }
         ClusterFacts facts = survey.facts().asOptional().orElseThrow();
@@ -48,24 +53,35 @@ final class ClusterChecks {
         unfinishedChanges(survey, facts, findings);
         snapshot(survey, findings);
         switch (survey.inventory()) {
-            case Reply.Failure<ClusterInventory> failure -> findings.obstacle("Versions, plugins and indices cannot be read. " + failure.message());
+            case Reply.Failure<ClusterInventory> failure ->
+                findings.obstacle("Versions, plugins and indices cannot be read. " + failure.message());
             case Reply.Answer<ClusterInventory>(var inventory) -> settings(survey, facts, inventory, findings);
         }
     }
 
     private static void members(Survey survey, ClusterFacts facts, Findings findings) {
-        List<String> absent = survey.pods().stream().filter(pod -> facts.member(pod).isEmpty()).toList();
+        List<String> absent = survey.pods().stream()
+                .filter(pod -> facts.member(pod).isEmpty())
+                .toList();
         if (!absent.isEmpty()) {
-            findings.obstacle("The cluster has no node with the name of the pods " + ShortList.of(absent) + ". Let them join first.");
+            findings.obstacle("The cluster has no node with the name of the pods " + ShortList.of(absent)
+                    + ". Let them join first.");
         }
-        List<String> foreign = facts.view().nodes().stream().map(ClusterView.Member::name).filter(name -> !survey.pods().contains(name)).toList();
+        List<String> foreign = facts.view().nodes().stream()
+                .map(ClusterView.Member::name)
+                .filter(name -> !survey.pods().contains(name))
+                .toList();
         if (!foreign.isEmpty()) {
-            findings.obstacle("The nodes " + ShortList.of(foreign) + " are not pods of this source, and cannot move with it. Remove them from the cluster first.");
+            findings.obstacle("The nodes " + ShortList.of(foreign)
+                    + " are not pods of this source, and cannot move with it. Remove them from the cluster first.");
         }
         for (NodeSet set : survey.source().sets()) {
             KubeObject object = set.statefulSet();
-            if (object.at("/status/updatedReplicas").asInt() < set.replicas() || object.at("/spec/ordinals/start").asInt() != 0) {
-                findings.obstacle(set + " has pods that do not match its template, or do not begin at 0. Let the old owner finish its change.");
+            if (object.at("/status/updatedReplicas").asInt() < set.replicas()
+                    || object.at("/spec/ordinals/start").asInt() != 0) {
+                findings.obstacle(
+                        set
+                                + " has pods that do not match its template, or do not begin at 0. Let the old owner finish its change.");
             }
         }
     }
@@ -73,45 +89,58 @@ final class ClusterChecks {
     private static void health(Survey survey, ClusterFacts facts, Findings findings) {
         ClusterHealth.Status worst = survey.isRolling() ? ClusterHealth.Status.GREEN : ClusterHealth.Status.YELLOW;
         if (facts.health().compareTo(worst) > 0) {
-            findings.obstacle("The health is " + facts.health().name().toLowerCase(Locale.ROOT) + ". GET _cluster/allocation/explain says why. Repair that first.");
+            findings.obstacle("The health is " + facts.health().name().toLowerCase(Locale.ROOT)
+                    + ". GET _cluster/allocation/explain says why. Repair that first.");
         }
         if (!survey.isRolling()) {
             return;
         }
-        Set<String> single = survey.pods().stream().flatMap(pod -> facts.onlyCopiesOn(pod).stream()).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> single = survey.pods().stream()
+                .flatMap(pod -> facts.onlyCopiesOn(pod).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
         if (!single.isEmpty()) {
-            findings.obstacle("The indices " + ShortList.of(single) + " have shards with one copy, which are not available while their node moves."
+            findings.obstacle("The indices " + ShortList.of(single)
+                    + " have shards with one copy, which are not available while their node moves."
                     + " Give them a replica, or use --full-stop.");
         }
         if (facts.view().votingConfigNodeIds().size() < MASTERS_FOR_ROLLING) {
-            findings.obstacle("Fewer than three master nodes vote, so the cluster is not available while one moves. Add master nodes, or use --full-stop.");
+            findings.obstacle(
+                    "Fewer than three master nodes vote, so the cluster is not available while one moves. Add master nodes, or use --full-stop.");
         }
         if (facts.shutdowns() instanceof Shutdowns.Unsupported) {
-            findings.obstacle("This Elasticsearch has no node shutdown API, so it would copy the shards of a moving node. Use --full-stop.");
+            findings.obstacle(
+                    "This Elasticsearch has no node shutdown API, so it would copy the shards of a moving node. Use --full-stop.");
         }
     }
 
     private static void unfinishedChanges(Survey survey, ClusterFacts facts, Findings findings) {
         String advice = ". Let the old owner finish its change, or remove that with ";
         for (ClusterView.Member member : facts.view().nodes()) {
-            if (facts.registrations().stream().anyMatch(entry -> entry.nodeId().equals(member.id()) && !Leftovers.isRemovable(entry))) {
-                findings.obstacle(member.name() + " is registered to shut down" + advice + "DELETE _nodes/" + member.id() + "/shutdown.");
+            if (facts.registrations().stream()
+                    .anyMatch(entry -> entry.nodeId().equals(member.id()) && !Leftovers.isRemovable(entry))) {
+                findings.obstacle(member.name() + " is registered to shut down" + advice + "DELETE _nodes/"
+                        + member.id() + "/shutdown.");
             }
-            if (facts.view().votingExclusions().stream().anyMatch(excluded -> excluded.nodeId().equals(member.id()))) {
-                findings.obstacle(member.name() + " is excluded from voting" + advice + "DELETE _cluster/voting_config_exclusions?wait_for_removal=false.");
+            if (facts.view().votingExclusions().stream()
+                    .anyMatch(excluded -> excluded.nodeId().equals(member.id()))) {
+                findings.obstacle(member.name() + " is excluded from voting" + advice
+                        + "DELETE _cluster/voting_config_exclusions?wait_for_removal=false.");
             }
         }
         if (!facts.settings().getOrDefault(Leftovers.ALLOCATION, "all").equals("all")) {
             findings.obstacle(Leftovers.ALLOCATION + " is not all" + advice + "PUT _cluster/settings.");
         }
         if (Leftovers.namesAny(facts.settings().getOrDefault(Leftovers.EXCLUDED_NAMES, ""), survey.pods())) {
-            findings.obstacle(Leftovers.EXCLUDED_NAMES + " moves shards away from a node" + advice + "PUT _cluster/settings.");
+            findings.obstacle(
+                    Leftovers.EXCLUDED_NAMES + " moves shards away from a node" + advice + "PUT _cluster/settings.");
         }
     }
 
     private static void snapshot(Survey survey, Findings findings) {
         Optional<Instant> newest = survey.newestSnapshot().asOptional().flatMap(time -> time);
-        if (!survey.choices().withoutSnapshot() && newest.filter(time -> time.plus(RECENT).isAfter(survey.now())).isEmpty()) {
+        if (!survey.choices().withoutSnapshot()
+                && newest.filter(time -> time.plus(RECENT).isAfter(survey.now()))
+                        .isEmpty()) {
             findings.obstacle("No successful snapshot of the last 24 hours is known"
                     + (survey.newestSnapshot() instanceof Reply.Failure<?> failure ? ": " + failure.message() : ".")
                     + " Take one, or add --without-snapshot.");
@@ -121,28 +150,38 @@ final class ClusterChecks {
     private static void settings(Survey survey, ClusterFacts facts, ClusterInventory inventory, Findings findings) {
         List<String> pinned = Stream.concat(
                         Stream.of("the cluster settings").filter(any -> pins(facts.settings())),
-                        inventory.indices().stream().filter(index -> pins(index.allocation())).map(IndexInfo::name))
+                        inventory.indices().stream()
+                                .filter(index -> pins(index.allocation()))
+                                .map(IndexInfo::name))
                 .toList();
         if (!pinned.isEmpty()) {
-            findings.obstacle("Allocation filters in " + ShortList.of(pinned) + " need the names or addresses of nodes, and both change."
+            findings.obstacle("Allocation filters in " + ShortList.of(pinned)
+                    + " need the names or addresses of nodes, and both change."
                     + " Use node attributes, or remove the filters.");
         }
         List<String> lost = inventory.transientSettings().stream()
-                .filter(key -> !survey.isRolling() && !Set.of(Leftovers.ALLOCATION, Leftovers.EXCLUDED_NAMES).contains(key))
+                .filter(key -> !survey.isRolling()
+                        && !Set.of(Leftovers.ALLOCATION, Leftovers.EXCLUDED_NAMES)
+                                .contains(key))
                 .toList();
         if (!lost.isEmpty()) {
-            findings.change("A full stop removes the transient settings " + ShortList.of(lost) + ". Make them persistent to keep them.");
+            findings.change("A full stop removes the transient settings " + ShortList.of(lost)
+                    + ". Make them persistent to keep them.");
         }
-        if (new DataKey(Kind.SECRET, survey.source().name() + "-es-file-settings", "settings.json").text(survey.namespace())
-                .flatMap(Json::readYaml).stream().flatMap(file -> file.path("state").valueStream())
-                .anyMatch(section -> section.valueStream().anyMatch(value -> value.isValueNode() || !value.isEmpty()))) {
-            findings.obstacle("ECK applies settings from a file, for example of a StackConfigPolicy, and the API cannot change those afterwards."
-                    + " Remove the policy while ECK manages the cluster, and set them with the API.");
+        if (new DataKey(Kind.SECRET, survey.source().name() + "-es-file-settings", "settings.json")
+                .text(survey.namespace()).flatMap(Json::readYaml).stream()
+                        .flatMap(file -> file.path("state").valueStream())
+                        .anyMatch(section ->
+                                section.valueStream().anyMatch(value -> value.isValueNode() || !value.isEmpty()))) {
+            findings.obstacle(
+                    "ECK applies settings from a file, for example of a StackConfigPolicy, and the API cannot change those afterwards."
+                            + " Remove the policy while ECK manages the cluster, and set them with the API.");
         }
     }
 
     private static boolean pins(Map<String, String> settings) {
-        return settings.entrySet().stream().anyMatch(setting ->
-                !setting.getValue().isBlank() && NAME_FILTER.matcher(setting.getKey()).matches());
+        return settings.entrySet().stream()
+                .anyMatch(setting -> !setting.getValue().isBlank()
+                        && NAME_FILTER.matcher(setting.getKey()).matches());
     }
 }

@@ -1,9 +1,8 @@
 package dev.shardwright.takeover.preflight;
 
-import dev.shardwright.convert.PoolSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.kubernetes.Names;
+import dev.shardwright.convert.PoolSource;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 /**
  * The ElasticCluster for a source.
  *
@@ -30,21 +30,31 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
             survey.conversion().warnings().forEach(warning -> findings.change(warning.toString()));
         }
         if (found.isEmpty()) {
-            findings.obstacle("No ElasticCluster can be derived from " + survey.source() + ". Write one, and name it with --file.");
+            findings.obstacle("No ElasticCluster can be derived from " + survey.source()
+                    + ". Write one, and name it with --file.");
             return Optional.empty();
         }
         ObjectNode resource = found.get().deepCopy();
         resource.remove("status");
-        resource.withObject("/metadata").retain("name", "labels", "annotations").put("namespace", survey.namespace().name());
-        survey.facts().asOptional().map(facts -> facts.view().clusterName())
+        resource.withObject("/metadata")
+                .retain("name", "labels", "annotations")
+                .put("namespace", survey.namespace().name());
+        survey.facts()
+                .asOptional()
+                .map(facts -> facts.view().clusterName())
                 .filter(name -> !name.equals(resource.at("/metadata/name").asText()))
                 .ifPresent(name -> resource.withObject("/spec").putIfAbsent("clusterName", Json.of(name)));
 
         Draft draft = new Draft(resource, new LinkedHashMap<>());
         for (NodeSet set : survey.source().sets()) {
-            draft.poolOf(set, survey).ifPresentOrElse(
-                    pool -> draft.pools().put(given.isPresent() ? name(pool) : draft.fit((ObjectNode) pool, set, survey), set),
-                    () -> findings.obstacle("spec.nodePools has no pool for " + set + ". Name it as --print-resource does."));
+            draft.poolOf(set, survey)
+                    .ifPresentOrElse(
+                            pool -> draft.pools()
+                                    .put(
+                                            given.isPresent() ? name(pool) : draft.fit((ObjectNode) pool, set, survey),
+                                            set),
+                            () -> findings.obstacle(
+                                    "spec.nodePools has no pool for " + set + ". Name it as --print-resource does."));
         }
         return Optional.of(draft);
     }
@@ -54,14 +64,18 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
     }
 
     private Optional<JsonNode> poolOf(NodeSet set, Survey survey) {
-        List<JsonNode> all = resource.at("/spec/nodePools").valueStream().filter(JsonNode::isObject).toList();
+        List<JsonNode> all = resource.at("/spec/nodePools")
+                .valueStream()
+                .filter(JsonNode::isObject)
+                .toList();
         List<String> names = survey.conversion().pools().stream()
                 .filter(pool -> pool.statefulSet().equals(set.name()))
                 .map(PoolSource::pool)
                 .toList();
         Supplier<Stream<JsonNode>> free = () -> all.stream().filter(pool -> !pools.containsKey(name(pool)));
-        return free.get().filter(pool -> names.contains(name(pool))).findFirst()
-                .or(() -> free.get().filter(pool -> set.name().endsWith("-" + name(pool)) || all.size() == 1).findFirst());
+        return free.get().filter(pool -> names.contains(name(pool))).findFirst().or(() -> free.get()
+                .filter(pool -> set.name().endsWith("-" + name(pool)) || all.size() == 1)
+                .findFirst());
     }
 
     /** Gives a converted pool the size of its claims, which may have been expanded. Returns its name. */

@@ -3,6 +3,7 @@ package dev.shardwright.takeover.preflight;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+
 /** The results of the checks before a takeover. Each text says what is the case, and what to do. */
 public final class Findings {
     private final Set<String> obstacles = new LinkedHashSet<>();

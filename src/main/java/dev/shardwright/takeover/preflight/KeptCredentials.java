@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+
 /**
  * Copies what clients rely on, and what would be deleted with the old owner: the password of elastic, the certificate
  * for HTTP, users and roles, and the old owner's Secrets and ConfigMaps that the ElasticCluster names.
@@ -36,8 +37,18 @@ final class KeptCredentials {
             "remote_monitoring_user", List.of("remote_monitoring_collector", "remote_monitoring_agent"));
 
     private static final Map<String, Kind> REFERENCES = Map.of(
-            "secret", Kind.SECRET, "secretRef", Kind.SECRET, "secretKeyRef", Kind.SECRET,
-            "configMap", Kind.CONFIG_MAP, "configMapRef", Kind.CONFIG_MAP, "configMapKeyRef", Kind.CONFIG_MAP);
+            "secret",
+            Kind.SECRET,
+            "secretRef",
+            Kind.SECRET,
+            "secretKeyRef",
+            Kind.SECRET,
+            "configMap",
+            Kind.CONFIG_MAP,
+            "configMapRef",
+            Kind.CONFIG_MAP,
+            "configMapKeyRef",
+            Kind.CONFIG_MAP);
 
     private final Survey survey;
     private final ObjectNode spec;
@@ -61,67 +72,97 @@ final class KeptCredentials {
             certificate();
             users();
         } else {
-            findings.change("Security is off now, and on afterwards. Clients need a user, for example elastic with the password in Secret "
-                    + spec.at("/auth/elasticUser/secretName").asText(Names.elasticUser(cluster))
-                    + (spec.at("/http/tls/disabled").asBoolean() ? "." : ", and https with ca.crt of Secret " + Names.httpCertificates(cluster) + "."));
+            findings.change(
+                    "Security is off now, and on afterwards. Clients need a user, for example elastic with the password in Secret "
+                            + spec.at("/auth/elasticUser/secretName").asText(Names.elasticUser(cluster))
+                            + (spec.at("/http/tls/disabled").asBoolean()
+                                    ? "."
+                                    : ", and https with ca.crt of Secret " + Names.httpCertificates(cluster) + "."));
             addServiceNames();
         }
         copyReferenced(spec, "");
         if (survey.isRolling()) {
-            add(secret(TakeoverRecord.oldAuthorities(cluster)).withData("ca.crt", TransportChecks.oldAuthorities(survey)));
+            add(secret(TakeoverRecord.oldAuthorities(cluster))
+                    .withData("ca.crt", TransportChecks.oldAuthorities(survey)));
         }
         return List.copyOf(copies.values());
     }
 
     private void password() {
-        survey.choices().password(survey.front()).map(text -> text.replaceFirst("[\r\n]+$", "")).ifPresent(password -> {
-            boolean named = own(spec.at("/auth/elasticUser")).flatMap(secret -> secret.data("password")).filter(password::equals).isPresent();
-            if (!named) {
-                spec.withObject("/auth/elasticUser").put("secretName", add(secret(cluster + "-kept-elastic").withData("password", password)));
-            }
-        });
+        survey.choices()
+                .password(survey.front())
+                .map(text -> text.replaceFirst("[\r\n]+$", ""))
+                .ifPresent(password -> {
+                    boolean named = own(spec.at("/auth/elasticUser"))
+                            .flatMap(secret -> secret.data("password"))
+                            .filter(password::equals)
+                            .isPresent();
+                    if (!named) {
+                        spec.withObject("/auth/elasticUser")
+                                .put(
+                                        "secretName",
+                                        add(secret(cluster + "-kept-elastic").withData("password", password)));
+                    }
+                });
     }
 
     private void certificate() {
-        Optional<String> certificate = security.httpCertificate().filter(any -> security.httpKey().isPresent());
+        Optional<String> certificate =
+                security.httpCertificate().filter(any -> security.httpKey().isPresent());
         Optional<KubeObject> own = own(spec.at("/http/tls"));
         if (!security.hasHttpTls()) {
             spec.withObject("/http").putObject("tls").put("disabled", true);
         } else if (spec.at("/http/tls/disabled").asBoolean()) {
-            findings.obstacle("spec.http.tls.disabled: clients use https now. Remove the field, and set it after the takeover.");
+            findings.obstacle(
+                    "spec.http.tls.disabled: clients use https now. Remove the field, and set it after the takeover.");
         } else if (own.isPresent()) {
             if (!own.get().data("tls.crt").equals(certificate)) {
-                findings.change("The new nodes have the certificate in " + own.get() + ". Check that all clients trust it.");
+                findings.change(
+                        "The new nodes have the certificate in " + own.get() + ". Check that all clients trust it.");
             }
         } else if (certificate.isEmpty()) {
             spec.withObject("/http/tls").remove("secretName");
             addServiceNames();
-            findings.change("The certificate for HTTP is not in PEM format, so the new nodes get one from the operator. Let clients trust ca.crt of Secret "
-                    + Names.httpCertificates(cluster) + ", or put the old one into a Secret and name it in spec.http.tls.secretName.");
+            findings.change(
+                    "The certificate for HTTP is not in PEM format, so the new nodes get one from the operator. Let clients trust ca.crt of Secret "
+                            + Names.httpCertificates(cluster)
+                            + ", or put the old one into a Secret and name it in spec.http.tls.secretName.");
         } else {
             keepCertificate(certificate.get());
         }
     }
 
     private void keepCertificate(String certificate) {
-        KubeObject copy = secret(cluster + "-kept-http-certs").withData("tls.crt", certificate).withData("tls.key", security.httpKey().orElseThrow());
-        String name = add(security.httpAuthority().map(authority -> copy.withData("ca.crt", authority)).orElse(copy));
+        KubeObject copy = secret(cluster + "-kept-http-certs")
+                .withData("tls.crt", certificate)
+                .withData("tls.key", security.httpKey().orElseThrow());
+        String name = add(security.httpAuthority()
+                .map(authority -> copy.withData("ca.crt", authority))
+                .orElse(copy));
         spec.withObject("/http/tls").put("secretName", name).remove("subjectAltNames");
-        SuppliedCertificate.of(Optional.of(certificate), security.httpKey(), security.httpAuthority()).problem(survey.now())
-                .ifPresent(defect -> findings.obstacle("The certificate for HTTP of " + survey.front() + " cannot be kept: " + defect.message()
-                        + ". Renew it, or name another one in spec.http.tls.secretName."));
-        CertificateInfo.parse(certificate).ifPresent(info -> findings.note("Clients get the same certificate, from Secret " + name
-                + ". Nobody renews it, and it ends on " + info.notAfter() + ". Replace it before."));
+        SuppliedCertificate.of(Optional.of(certificate), security.httpKey(), security.httpAuthority())
+                .problem(survey.now())
+                .ifPresent(defect ->
+                        findings.obstacle("The certificate for HTTP of " + survey.front() + " cannot be kept: "
+                                + defect.message() + ". Renew it, or name another one in spec.http.tls.secretName."));
+        CertificateInfo.parse(certificate)
+                .ifPresent(info -> findings.note("Clients get the same certificate, from Secret " + name
+                        + ". Nobody renews it, and it ends on " + info.notAfter() + ". Replace it before."));
     }
 
     private void addServiceNames() {
-        if (spec.at("/http/tls/disabled").asBoolean() || spec.at("/http/tls/secretName").isTextual()) {
+        if (spec.at("/http/tls/disabled").asBoolean()
+                || spec.at("/http/tls/secretName").isTextual()) {
             return;
         }
-        Set<String> names = new LinkedHashSet<>(spec.at("/http/tls/subjectAltNames").valueStream().map(JsonNode::asText).toList());
+        Set<String> names = new LinkedHashSet<>(spec.at("/http/tls/subjectAltNames")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList());
         for (KubeObject service : survey.source().services(survey.namespace())) {
             String inNamespace = service.name() + "." + survey.namespace().name();
-            names.addAll(List.of(service.name(), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
+            names.addAll(
+                    List.of(service.name(), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
         }
         spec.withObject("/http/tls").set("subjectAltNames", Json.of(names));
     }
@@ -130,21 +171,29 @@ final class KeptCredentials {
         StringBuilder users = new StringBuilder(security.realmFile(RealmFiles.USERS)).append('\n');
         StringBuilder members = new StringBuilder(security.realmFile(RealmFiles.USERS_ROLES)).append('\n');
         Set<String> fileUsers = RealmFiles.entries(users.toString()).keySet();
-        if (survey.reservedUsers() instanceof Reply.Failure<?> failure && survey.facts().asOptional().isPresent()) {
-            findings.change("Built-in users such as kibana_system can no longer log in, because their passwords cannot be read: "
-                    + failure.message() + " Add them to spec.auth.users.");
+        if (survey.reservedUsers() instanceof Reply.Failure<?> failure
+                && survey.facts().asOptional().isPresent()) {
+            findings.change(
+                    "Built-in users such as kibana_system can no longer log in, because their passwords cannot be read: "
+                            + failure.message() + " Add them to spec.auth.users.");
         }
         survey.reservedUsers().asOptional().orElse(Map.of()).forEach((name, hash) -> {
             // ECK has turned off the reserved realm, too: these passwords do not work there.
-            if (survey.source().kind() != SourceKind.ECK && ROLES_OF_RESERVED_USERS.containsKey(name) && !fileUsers.contains(name)) {
+            if (survey.source().kind() != SourceKind.ECK
+                    && ROLES_OF_RESERVED_USERS.containsKey(name)
+                    && !fileUsers.contains(name)) {
                 users.append(name).append(':').append(hash).append('\n');
-                ROLES_OF_RESERVED_USERS.get(name).forEach(role -> members.append(role).append(':').append(name).append('\n'));
+                ROLES_OF_RESERVED_USERS
+                        .get(name)
+                        .forEach(role ->
+                                members.append(role).append(':').append(name).append('\n'));
                 findings.note("The built-in user " + name + " keeps its password, as a user of the file realm.");
             }
         });
         if (!security.realmFile("service_tokens").isBlank()) {
-            findings.change("The service tokens in files stop working, for example those of ECK's Kibana and Fleet Server."
-                    + " Convert Kibana, or create tokens with the API first.");
+            findings.change(
+                    "The service tokens in files stop working, for example those of ECK's Kibana and Fleet Server."
+                            + " Convert Kibana, or create tokens with the API first.");
         }
         keepUsers(secret(TakeoverRecord.keptUsers(cluster))
                 .withData(RealmFiles.USERS, users.toString())
@@ -156,15 +205,26 @@ final class KeptCredentials {
     private void keepUsers(KubeObject all) {
         String name = all.name();
         Set<String> users = new HashSet<>(Set.of("elastic"));
-        named("users", name).forEach(secret -> secret.data("username").map(String::strip).ifPresent(users::add));
-        named("userFiles", name).forEach(secret -> users.addAll(RealmFiles.entries(secret.data(RealmFiles.USERS).orElse("")).keySet()));
+        named("users", name)
+                .forEach(secret -> secret.data("username").map(String::strip).ifPresent(users::add));
+        named("userFiles", name)
+                .forEach(secret -> users.addAll(
+                        RealmFiles.entries(secret.data(RealmFiles.USERS).orElse(""))
+                                .keySet()));
         Set<String> roles = new HashSet<>();
-        named("roles", name).forEach(secret -> secret.data(RealmFiles.ROLES).flatMap(Json::readYaml).ifPresent(file -> file.fieldNames().forEachRemaining(roles::add)));
+        named("roles", name).forEach(secret -> secret.data(RealmFiles.ROLES)
+                .flatMap(Json::readYaml)
+                .ifPresent(file -> file.fieldNames().forEachRemaining(roles::add)));
         KubeObject kept = RealmFiles.without(
-                all, user -> users.contains(user) || (RealmFiles.isInternal(user) && !user.endsWith("-pre-stop")), roles::contains);
+                all,
+                user -> users.contains(user) || (RealmFiles.isInternal(user) && !user.endsWith("-pre-stop")),
+                roles::contains);
         Map<String, Boolean> uses = Map.of(
-                "userFiles", !kept.data(RealmFiles.USERS).orElse("").isEmpty(),
-                "roles", kept.data(RealmFiles.ROLES).flatMap(Json::readYaml).stream().flatMap(ObjectNode::propertyStream)
+                "userFiles",
+                !kept.data(RealmFiles.USERS).orElse("").isEmpty(),
+                "roles",
+                kept.data(RealmFiles.ROLES).flatMap(Json::readYaml).stream()
+                        .flatMap(ObjectNode::propertyStream)
                         .anyMatch(role -> !RealmFiles.isInternal(role.getKey())));
         new TreeMap<>(uses).forEach((field, used) -> {
             if (used) {
@@ -177,16 +237,23 @@ final class KeptCredentials {
     }
 
     private List<KubeObject> named(String field, String except) {
-        return spec.at("/auth/" + field).valueStream()
-                .flatMap(reference -> survey.namespace().get(Kind.SECRET, reference.path("secretName").asText()).stream())
+        return spec.at("/auth/" + field)
+                .valueStream()
+                .flatMap(reference ->
+                        survey
+                                .namespace()
+                                .get(Kind.SECRET, reference.path("secretName").asText())
+                                .stream())
                 .filter(secret -> !secret.name().equals(except))
                 .toList();
     }
 
     /** The Secret of a reference, if it stays when the old owner is removed. */
     private Optional<KubeObject> own(JsonNode reference) {
-        return survey.namespace().get(Kind.SECRET, reference.path("secretName").asText())
-                .filter(secret -> !survey.isOfOldOwner(secret) && !secret.labels().containsKey(TakeoverRecord.LABEL));
+        return survey.namespace()
+                .get(Kind.SECRET, reference.path("secretName").asText())
+                .filter(secret ->
+                        !survey.isOfOldOwner(secret) && !secret.labels().containsKey(TakeoverRecord.LABEL));
     }
 
     private void copyReferenced(JsonNode part, String field) {
@@ -204,7 +271,8 @@ final class KeptCredentials {
     private void copyReferenced(ObjectNode reference, String field, Kind kind) {
         String name = reference.path(field).asText();
         String prefix = cluster + "-kept-";
-        Optional<KubeObject> original = survey.namespace().get(kind, name.startsWith(prefix) ? name.substring(prefix.length()) : name);
+        Optional<KubeObject> original =
+                survey.namespace().get(kind, name.startsWith(prefix) ? name.substring(prefix.length()) : name);
         if (name.isEmpty() || copies.containsKey(kind + " " + name)) {
             return;
         }
@@ -212,8 +280,10 @@ final class KeptCredentials {
             KubeObject copy = KubeObject.of(kind, prefix + original.get().name(), Map.of(TakeoverRecord.LABEL, cluster))
                     .with(json -> json.setAll(original.get().json().deepCopy().retain("data", "binaryData", "type")));
             reference.put(field, add(copy));
-        } else if (survey.namespace().get(kind, name).isEmpty() && !reference.path("optional").asBoolean()) {
-            findings.obstacle("The ElasticCluster names " + kind + " " + name + ", which does not exist. Create it, or change the resource with --file.");
+        } else if (survey.namespace().get(kind, name).isEmpty()
+                && !reference.path("optional").asBoolean()) {
+            findings.obstacle("The ElasticCluster names " + kind + " " + name
+                    + ", which does not exist. Create it, or change the resource with --file.");
         }
     }
 

@@ -1,18 +1,18 @@
 package dev.shardwright.takeover.preflight;
 
-import java.util.function.BiConsumer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.plan.TakeoverRecord;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 
 /** Checks that no object has a name that the takeover or the operator needs. */
 final class NameChecks {
@@ -21,29 +21,49 @@ final class NameChecks {
     static void check(Survey survey, TakeoverRecord record, List<KubeObject> copies, Findings findings) {
         String cluster = record.cluster();
         List<KubeObject> taken = new ArrayList<>();
-        BiConsumer<Kind, String> need = (kind, name) -> survey.namespace().get(kind, name).ifPresent(taken::add);
+        BiConsumer<Kind, String> need =
+                (kind, name) -> survey.namespace().get(kind, name).ifPresent(taken::add);
         need.accept(Kind.CLUSTER, cluster);
         need.accept(Kind.CONFIG_MAP, TakeoverRecord.name(cluster));
         need.accept(Kind.SERVICE, Names.httpService(cluster));
         need.accept(Kind.SERVICE, Names.nodesService(cluster));
         need.accept(Kind.NETWORK_POLICY, Names.networkPolicy(cluster));
-        Stream.<Function<String, String>>of(Names::authorities, Names::transportAuthority, Names::httpCertificates, Names::transportCertificates, Names::elasticUser,
-                        Names::operatorUser, Names::probeUser, Names::fileRealm, Names::secureSettings)
+        Stream.<Function<String, String>>of(
+                        Names::authorities,
+                        Names::transportAuthority,
+                        Names::httpCertificates,
+                        Names::transportCertificates,
+                        Names::elasticUser,
+                        Names::operatorUser,
+                        Names::probeUser,
+                        Names::fileRealm,
+                        Names::secureSettings)
                 .forEach(name -> need.accept(Kind.SECRET, name.apply(cluster)));
         for (JsonNode pool : record.resource().at("/spec/nodePools")) {
-            need.accept(Kind.STATEFUL_SET, Names.statefulSet(cluster, pool.path("name").asText()));
+            need.accept(
+                    Kind.STATEFUL_SET,
+                    Names.statefulSet(cluster, pool.path("name").asText()));
         }
         // What an earlier attempt has left can be used again.
-        Predicate<KubeObject> ofOthers = object -> !cluster.equals(object.labels().get(TakeoverRecord.LABEL));
+        Predicate<KubeObject> ofOthers =
+                object -> !cluster.equals(object.labels().get(TakeoverRecord.LABEL));
         for (Node node : record.nodes()) {
-            survey.namespace().get(Kind.CLAIM, node.after().claim())
-                    .filter(claim -> ofOthers.test(claim) || (node.keepsVolume() && !claim.text("/spec/volumeName").equals(node.volume())))
+            survey.namespace()
+                    .get(Kind.CLAIM, node.after().claim())
+                    .filter(claim -> ofOthers.test(claim)
+                            || (node.keepsVolume()
+                                    && !claim.text("/spec/volumeName").equals(node.volume())))
                     .ifPresent(taken::add);
         }
-        copies.forEach(copy -> survey.namespace().get(copy.kind(), copy.name()).filter(ofOthers).ifPresent(taken::add));
+        copies.forEach(copy -> survey.namespace()
+                .get(copy.kind(), copy.name())
+                .filter(ofOthers)
+                .ifPresent(taken::add));
         if (!taken.isEmpty()) {
-            findings.obstacle("The takeover needs the names of " + taken.stream().map(KubeObject::toString).collect(Collectors.joining(", "))
-                    + ". Give the ElasticCluster or its pools other names: edit the output of --print-resource, and name it with --file.");
+            findings.obstacle(
+                    "The takeover needs the names of "
+                            + taken.stream().map(KubeObject::toString).collect(Collectors.joining(", "))
+                            + ". Give the ElasticCluster or its pools other names: edit the output of --print-resource, and name it with --file.");
         }
     }
 }

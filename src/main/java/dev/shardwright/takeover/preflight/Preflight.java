@@ -7,6 +7,7 @@ import dev.shardwright.takeover.source.Source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Checks everything before a takeover, and proposes it. It is a pure function.
  *
@@ -17,7 +18,12 @@ public record Preflight(Findings findings, Optional<TakeoverRecord> record, List
     public static Preflight of(Survey survey) {
         Findings findings = new Findings();
         Source source = survey.source();
-        InterferenceRule.find(source.kind(), source.name(), source.sets(), survey.namespace(), survey.choices().gitOpsSuspended())
+        InterferenceRule.find(
+                        source.kind(),
+                        source.name(),
+                        source.sets(),
+                        survey.namespace(),
+                        survey.choices().gitOpsSuspended())
                 .forEach(findings::obstacle);
         ClusterChecks.check(survey, findings);
         VolumeChecks.check(survey, findings);
@@ -33,7 +39,8 @@ public record Preflight(Findings findings, Optional<TakeoverRecord> record, List
             return proposed;
         });
         if (!findings.changes().isEmpty() && !survey.choices().acceptChanges()) {
-            findings.obstacle("The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
+            findings.obstacle(
+                    "The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
         }
         return new Preflight(findings, record, copies);
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.takeover.preflight;
 
-import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
@@ -13,6 +12,11 @@ import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.plan.Side;
 import dev.shardwright.takeover.plan.TakeoverRecord;
+import dev.shardwright.takeover.plan.TakeoverRecord.Address;
+import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import dev.shardwright.takeover.plan.TakeoverRecord.Place;
+import dev.shardwright.takeover.plan.TakeoverRecord.Route;
+import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.SourceKind;
 import java.util.ArrayList;
@@ -22,10 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import dev.shardwright.takeover.plan.TakeoverRecord.Address;
-import dev.shardwright.takeover.plan.TakeoverRecord.Node;
-import dev.shardwright.takeover.plan.TakeoverRecord.Place;
-import dev.shardwright.takeover.plan.TakeoverRecord.Route;
 
 /** Creates the record of a takeover. */
 final class Proposal {
@@ -35,7 +35,8 @@ final class Proposal {
         Optional<ClusterFacts> facts = survey.facts().asOptional();
         List<Node> nodes = nodes(survey, draft);
         List<NodeSet> sets = survey.source().sets();
-        Map<String, String> selected = Selectors.common(sets.stream().map(NodeSet::selector).toList());
+        Map<String, String> selected =
+                Selectors.common(sets.stream().map(NodeSet::selector).toList());
         return TakeoverRecordBuilder.builder()
                 .phase(TakeoverRecord.Phase.MOVING)
                 .to(Side.NEW)
@@ -51,13 +52,22 @@ final class Proposal {
                         .map(service -> address(survey, draft, nodes, service, findings))
                         .toList())
                 .trust(survey.isRolling() ? TransportChecks.trustFiles(survey) : List.of())
-                .seedHosts(nodes.stream().filter(Node::master).map(node -> seedHost(draft.pools().get(node.pool()))).distinct().toList())
-                .podLabels(selected.isEmpty() ? Selectors.common(sets.stream().map(NodeSet::podLabels).toList()) : selected)
+                .seedHosts(nodes.stream()
+                        .filter(Node::master)
+                        .map(node -> seedHost(draft.pools().get(node.pool())))
+                        .distinct()
+                        .toList())
+                .podLabels(
+                        selected.isEmpty()
+                                ? Selectors.common(
+                                        sets.stream().map(NodeSet::podLabels).toList())
+                                : selected)
                 .build();
     }
 
     private static String seedHost(NodeSet set) {
-        return set.statefulSet().text("/spec/serviceName") + "." + set.namespace().name() + ".svc";
+        return set.statefulSet().text("/spec/serviceName") + "."
+                + set.namespace().name() + ".svc";
     }
 
     /** Master nodes move last, so that the other old nodes can always find one. */
@@ -76,45 +86,73 @@ final class Proposal {
                         roles.contains("master"),
                         Roles.holdShards(roles),
                         claim.map(found -> found.text("/spec/volumeName")).orElse(""),
-                        new Place(set.name(), ordinal, claim.map(KubeObject::name).orElse("")),
-                        new Place(Names.statefulSet(draft.name(), pool), moved, Names.claim(Names.node(draft.name(), pool, moved)))));
+                        new Place(
+                                set.name(), ordinal, claim.map(KubeObject::name).orElse("")),
+                        new Place(
+                                Names.statefulSet(draft.name(), pool),
+                                moved,
+                                Names.claim(Names.node(draft.name(), pool, moved)))));
             }
         });
         nodes.sort(Comparator.comparing(Node::master));
         return nodes;
     }
 
-    private static Address address(Survey survey, Draft draft, List<Node> nodes, KubeObject service, Findings findings) {
+    private static Address address(
+            Survey survey, Draft draft, List<Node> nodes, KubeObject service, Findings findings) {
         List<NodeSet> sets = survey.source().selectedBy(service);
-        List<String> pools = draft.pools().keySet().stream().filter(pool -> sets.contains(draft.pools().get(pool))).toList();
+        List<String> pools = draft.pools().keySet().stream()
+                .filter(pool -> sets.contains(draft.pools().get(pool)))
+                .toList();
         boolean namesPods = survey.source().kind() != SourceKind.ELASTIC_CHART
-                && sets.stream().anyMatch(set -> set.statefulSet().text("/spec/serviceName").equals(service.name()));
+                && sets.stream()
+                        .anyMatch(set ->
+                                set.statefulSet().text("/spec/serviceName").equals(service.name()));
         Map<String, String> selector = new TreeMap<>(Labels.selector(draft.name()));
         // Bitnami's nodes look for master nodes in the Services of all pools.
         if (!(namesPods && survey.source().kind() == SourceKind.BITNAMI)) {
-            narrowing(nodes, pools).ifPresentOrElse(selector::putAll, () -> findings.change(service + " selects the pools "
-                    + String.join(", ", pools) + " now, and all pools afterwards. To narrow it again, use spec.http.service.pools."));
+            narrowing(nodes, pools)
+                    .ifPresentOrElse(
+                            selector::putAll,
+                            () -> findings.change(
+                                    service + " selects the pools " + String.join(", ", pools)
+                                            + " now, and all pools afterwards. To narrow it again, use spec.http.service.pools."));
         }
-        if (survey.isRolling() && !service.text("/spec/clusterIP").equals("None") && sets.stream().mapToInt(NodeSet::replicas).sum() == 1) {
-            findings.change(service + " has one pod, so its requests fail while this node moves. Add a node to avoid that.");
+        if (survey.isRolling()
+                && !service.text("/spec/clusterIP").equals("None")
+                && sets.stream().mapToInt(NodeSet::replicas).sum() == 1) {
+            findings.change(
+                    service + " has one pod, so its requests fail while this node moves. Add a node to avoid that.");
         }
         Map<String, JsonNode> before = new TreeMap<>();
         Map<String, JsonNode> after = new TreeMap<>();
         NodeSet set = sets.getFirst();
         for (JsonNode port : service.at("/spec/ports")) {
             JsonNode target = port.optional("targetPort").orElse(port.path("port"));
-            int number = target.isTextual() ? Json.entry(set.container().path("ports"), "name", target.asText()).path("containerPort").asInt() : target.asInt();
+            int number = target.isTextual()
+                    ? Json.entry(set.container().path("ports"), "name", target.asText())
+                            .path("containerPort")
+                            .asInt()
+                    : target.asInt();
             if (number == set.httpPort() || number == set.transportPort()) {
                 before.put(port.path("port").asText(), target);
-                after.put(port.path("port").asText(), Json.of(number == set.httpPort() ? Names.HTTP_PORT : Names.TRANSPORT_PORT));
+                after.put(
+                        port.path("port").asText(),
+                        Json.of(number == set.httpPort() ? Names.HTTP_PORT : Names.TRANSPORT_PORT));
             }
         }
-        return new Address(service.name(), pools, namesPods, new Route(Json.texts(service.at("/spec/selector")), before), new Route(selector, after));
+        return new Address(
+                service.name(),
+                pools,
+                namesPods,
+                new Route(Json.texts(service.at("/spec/selector")), before),
+                new Route(selector, after));
     }
 
     /** The labels of the operator that select exactly these pools. */
     private static Optional<Map<String, String>> narrowing(List<Node> nodes, List<String> pools) {
-        Predicate<Predicate<Node>> same = label -> nodes.stream().allMatch(node -> label.test(node) == pools.contains(node.pool()));
+        Predicate<Predicate<Node>> same =
+                label -> nodes.stream().allMatch(node -> label.test(node) == pools.contains(node.pool()));
         if (same.test(node -> true)) {
             return Optional.of(Map.of());
         } else if (pools.size() == 1) {

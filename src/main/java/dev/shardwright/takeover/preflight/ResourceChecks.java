@@ -1,6 +1,8 @@
 package dev.shardwright.takeover.preflight;
 
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodeRole;
 import dev.shardwright.elasticsearch.takeover.ClusterInventory;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.takeover.objects.Json;
@@ -10,8 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import dev.shardwright.api.NodePool;
-import dev.shardwright.api.NodeRole;
 
 /** Checks that the ElasticCluster describes the nodes as they are. Other changes come after the takeover. */
 final class ResourceChecks {
@@ -23,17 +23,21 @@ final class ResourceChecks {
     private ResourceChecks() {}
 
     static void check(Survey survey, Draft draft, Findings findings) {
-        Optional<ElasticClusterSpec> read = Json.read(draft.resource().path("spec").toString(), ElasticClusterSpec.class)
+        Optional<ElasticClusterSpec> read = Json.read(
+                        draft.resource().path("spec").toString(), ElasticClusterSpec.class)
                 .filter(spec -> spec.version() != null && spec.nodePools() != null);
         if (read.isEmpty()) {
-            findings.obstacle("The spec of the ElasticCluster cannot be read. Check it with kubectl apply --dry-run=server.");
+            findings.obstacle(
+                    "The spec of the ElasticCluster cannot be read. Check it with kubectl apply --dry-run=server.");
             return;
         }
         ElasticClusterSpec spec = read.get();
         if (spec.paused() || spec.hibernate()) {
             findings.obstacle("spec.paused or spec.hibernate is set, so the operator would start no node. Remove it.");
         }
-        survey.facts().asOptional().map(facts -> facts.view().clusterName())
+        survey.facts()
+                .asOptional()
+                .map(facts -> facts.view().clusterName())
                 .filter(name -> !name.equals(Objects.requireNonNullElse(spec.clusterName(), draft.name())))
                 .ifPresent(name -> findings.obstacle("spec.clusterName must be " + name + "."));
         survey.inventory().asOptional().ifPresent(inventory -> software(survey, spec, inventory, findings));
@@ -41,45 +45,62 @@ final class ResourceChecks {
             Optional<NodeSet> set = Optional.ofNullable(draft.pools().get(pool.name()));
             int replicas = set.map(NodeSet::replicas).orElse(0);
             if (!Objects.equals(pool.replicas(), replicas)) {
-                findings.obstacle("spec.nodePools[" + pool.name() + "].replicas: " + replicas + " nodes run now." + LATER);
+                findings.obstacle(
+                        "spec.nodePools[" + pool.name() + "].replicas: " + replicas + " nodes run now." + LATER);
             }
             set.ifPresent(nodes -> pool(survey, pool, nodes, findings));
         }
     }
 
-    private static void software(Survey survey, ElasticClusterSpec spec, ClusterInventory inventory, Findings findings) {
+    private static void software(
+            Survey survey, ElasticClusterSpec spec, ClusterInventory inventory, Findings findings) {
         Set<String> versions = new TreeSet<>(inventory.versions().values());
         if (!versions.stream().allMatch(version -> version.matches(ElasticClusterSpec.SUPPORTED_VERSIONS))) {
-            findings.obstacle("The operator does not support version " + String.join(", ", versions) + ". Upgrade to 7.17 or later with the old owner.");
-        } else if (!versions.equals(Set.of(spec.version())) || !inventory.versions().keySet().containsAll(survey.pods())) {
-            findings.obstacle("spec.version is " + spec.version() + ", but not all nodes report it: they have " + String.join(", ", versions)
-                    + ". After another version there is no way back." + LATER);
+            findings.obstacle("The operator does not support version " + String.join(", ", versions)
+                    + ". Upgrade to 7.17 or later with the old owner.");
+        } else if (!versions.equals(Set.of(spec.version()))
+                || !inventory.versions().keySet().containsAll(survey.pods())) {
+            findings.obstacle("spec.version is " + spec.version() + ", but not all nodes report it: they have "
+                    + String.join(", ", versions) + ". After another version there is no way back." + LATER);
         }
         if (spec.image() != null && spec.image().contains("bitnami")) {
             findings.obstacle("spec.image: Bitnami's image has other folders than the official one. Remove the field.");
         }
-        boolean sameImage = survey.source().sets().stream().allMatch(set -> spec.isImage(set.container().path("image").asText())
-                && !set.statefulSet().at("/spec/template/spec").toString().matches("(?s).*(elasticsearch-plugin install|ELASTICSEARCH_PLUGINS).*"));
-        String installed = spec.plugins() + " " + spec.nodePools().stream().map(NodePool::podTemplate).toList();
-        List<String> missing = inventory.plugins().stream().filter(plugin -> !installed.contains(plugin)).toList();
+        boolean sameImage = survey.source().sets().stream()
+                .allMatch(set -> spec.isImage(set.container().path("image").asText())
+                        && !set.statefulSet()
+                                .at("/spec/template/spec")
+                                .toString()
+                                .matches("(?s).*(elasticsearch-plugin install|ELASTICSEARCH_PLUGINS).*"));
+        String installed = spec.plugins() + " "
+                + spec.nodePools().stream().map(NodePool::podTemplate).toList();
+        List<String> missing = inventory.plugins().stream()
+                .filter(plugin -> !installed.contains(plugin))
+                .toList();
         if (!sameImage && !missing.isEmpty()) {
-            findings.change("The new nodes may lack the plugins " + ShortList.of(missing) + ", and indices that need them would not open."
+            findings.change("The new nodes may lack the plugins " + ShortList.of(missing)
+                    + ", and indices that need them would not open."
                     + " Add them to spec.plugins, unless the image has them.");
         }
     }
 
     private static void pool(Survey survey, NodePool pool, NodeSet set, Findings findings) {
         String field = "spec.nodePools[" + pool.name() + "].";
-        List<String> wanted = pool.roles().stream().map(NodeRole::elasticsearchName).toList();
-        set.podNames().stream().flatMap(pod -> survey.member(pod).stream())
-                .filter(member -> PLACING_ROLES.stream().anyMatch(role -> has(member.roles(), role) != has(wanted, role)))
+        List<String> wanted =
+                pool.roles().stream().map(NodeRole::elasticsearchName).toList();
+        set.podNames().stream()
+                .flatMap(pod -> survey.member(pod).stream())
+                .filter(member ->
+                        PLACING_ROLES.stream().anyMatch(role -> has(member.roles(), role) != has(wanted, role)))
                 .findFirst()
-                .ifPresent(member -> findings.obstacle(field + "roles: " + member.name() + " has " + member.roles() + "." + LATER));
+                .ifPresent(member ->
+                        findings.obstacle(field + "roles: " + member.name() + " has " + member.roles() + "." + LATER));
         String storageClass = pool.storage() == null ? null : pool.storage().storageClassName();
         survey.claims(set).stream()
                 .filter(claim -> storageClass != null && !storageClass.equals(claim.text("/spec/storageClassName")))
                 .findFirst()
-                .ifPresent(claim -> findings.obstacle(field + "storage.storageClassName: " + claim + " has \"" + claim.text("/spec/storageClassName") + "\"." + LATER));
+                .ifPresent(claim -> findings.obstacle(field + "storage.storageClassName: " + claim + " has \""
+                        + claim.text("/spec/storageClassName") + "\"." + LATER));
     }
 
     private static boolean has(List<String> roles, String role) {

@@ -1,12 +1,12 @@
 package dev.shardwright.takeover.preflight;
 
-import dev.shardwright.kubernetes.Labels;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.convert.Conversion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.elasticsearch.takeover.ClusterInventory;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.objects.Namespace;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** What is known about a source before a takeover. An answer that is missing is an obstacle. */
 public record Survey(
         Source source,
@@ -35,9 +36,15 @@ public record Survey(
     public static List<JsonNode> documents(Source source, Namespace namespace) {
         Stream<KubeObject> objects = source.kind() == SourceKind.ECK
                 ? namespace.get(Kind.ECK, source.name()).stream()
-                : Stream.of(source.sets().stream().map(NodeSet::statefulSet).toList(), source.services(namespace), namespace.all(Kind.CONFIG_MAP), namespace.all(Kind.SERVICE_ACCOUNT))
+                : Stream.of(
+                                source.sets().stream().map(NodeSet::statefulSet).toList(),
+                                source.services(namespace),
+                                namespace.all(Kind.CONFIG_MAP),
+                                namespace.all(Kind.SERVICE_ACCOUNT))
                         .flatMap(List::stream);
-        return Stream.concat(objects, namespace.all(Kind.SECRET).stream()).<JsonNode>map(KubeObject::json).toList();
+        return Stream.concat(objects, namespace.all(Kind.SECRET).stream())
+                .<JsonNode>map(KubeObject::json)
+                .toList();
     }
 
     NodeSet front() {
@@ -70,7 +77,13 @@ public record Survey(
         return object.at("/metadata/ownerReferences").findValuesAsText("kind").contains(Kind.ECK.toString())
                 || Cleanup.OWNER_LABELS_OF_ECK.stream().anyMatch(object.labels()::containsKey)
                 || (object.annotations().containsKey(release)
-                        ? source.sets().stream().anyMatch(set -> object.annotations().get(release).equals(set.statefulSet().annotations().get(release)))
-                        : "Helm".equals(object.labels().getOrDefault(Labels.MANAGED_BY, object.labels().get("heritage"))));
+                        ? source.sets().stream().anyMatch(set -> object.annotations()
+                                .get(release)
+                                .equals(set.statefulSet().annotations().get(release)))
+                        : "Helm"
+                                .equals(object.labels()
+                                        .getOrDefault(
+                                                Labels.MANAGED_BY,
+                                                object.labels().get("heritage"))));
     }
 }

@@ -3,12 +3,12 @@ package dev.shardwright.takeover.preflight;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.PemBlocks;
+import dev.shardwright.takeover.plan.TakeoverRecord.TrustFile;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.SourceKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import dev.shardwright.takeover.plan.TakeoverRecord.TrustFile;
 
 /** Checks that old and new nodes can be in one cluster, which only a rolling takeover needs. */
 final class TransportChecks {
@@ -26,19 +26,24 @@ final class TransportChecks {
                 continue;
             }
             if (trustFile(set).isEmpty()) {
-                findings.obstacle(set + " cannot get another authority for transport without a restart. That needs a PEM file in a Secret or ConfigMap"
+                findings.obstacle(set
+                        + " cannot get another authority for transport without a restart. That needs a PEM file in a Secret or ConfigMap"
                         + " that can change and is mounted without subPath. Change that with the old owner" + WAY_OUT);
             }
             if (set.security().verifiesNodeNames()) {
-                findings.obstacle(set + " verifies the names of other nodes, and the new certificates have no IP addresses."
+                findings.obstacle(set
+                        + " verifies the names of other nodes, and the new certificates have no IP addresses."
                         + " Set the verification mode of transport to certificate with the old owner" + WAY_OUT);
             }
             if (set.transportPort() != Names.TRANSPORT_PORT) {
-                findings.obstacle(set + " does not use port 9300 between nodes. Change that with the old owner" + WAY_OUT);
+                findings.obstacle(
+                        set + " does not use port 9300 between nodes. Change that with the old owner" + WAY_OUT);
             }
         }
-        if (survey.source().kind() == SourceKind.BITNAMI && survey.source().sets().size() == 1) {
-            findings.obstacle("If the last old node restarted, it would find no master: this release has one pool. Use --full-stop.");
+        if (survey.source().kind() == SourceKind.BITNAMI
+                && survey.source().sets().size() == 1) {
+            findings.obstacle(
+                    "If the last old node restarted, it would find no master: this release has one pool. Use --full-stop.");
         }
     }
 
@@ -54,8 +59,14 @@ final class TransportChecks {
         return set.security().transportAuthorities().stream()
                 .filter(set::isUpdated)
                 .flatMap(path -> set.file(path).stream())
-                .filter(key -> !set.namespace().get(key.kind(), key.name()).orElseThrow().at("/immutable").asBoolean())
-                .filter(key -> key.text(set.namespace()).filter(text -> !text.contains("PRIVATE KEY")).isPresent())
+                .filter(key -> !set.namespace()
+                        .get(key.kind(), key.name())
+                        .orElseThrow()
+                        .at("/immutable")
+                        .asBoolean())
+                .filter(key -> key.text(set.namespace())
+                        .filter(text -> !text.contains("PRIVATE KEY"))
+                        .isPresent())
                 .findFirst();
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** The TLS settings and the users of old nodes. Elasticsearch hides them in its API, so they come from the pod template. */
 public record NodeSecurity(NodeSet set) {
     private static final String HTTP = "xpack.security.http.ssl.";
@@ -15,13 +16,16 @@ public record NodeSecurity(NodeSet set) {
         return switch (set.kind()) {
             case ECK -> true;
             case BITNAMI -> isTrue(set.variable("ELASTICSEARCH_ENABLE_SECURITY"));
-            case ELASTIC_CHART -> isTrue(set.setting("xpack.security.enabled").or(() -> Optional.of(
-                    String.valueOf(!"7".equals(set.statefulSet().annotations().get("esMajorVersion"))))));
+            case ELASTIC_CHART ->
+                isTrue(set.setting("xpack.security.enabled")
+                        .or(() -> Optional.of(String.valueOf(
+                                !"7".equals(set.statefulSet().annotations().get("esMajorVersion"))))));
         };
     }
 
     public boolean hasHttpTls() {
-        return isEnabled() && isTrue(isBitnami() ? set.variable("ELASTICSEARCH_ENABLE_REST_TLS") : set.setting(HTTP + "enabled"));
+        return isEnabled()
+                && isTrue(isBitnami() ? set.variable("ELASTICSEARCH_ENABLE_REST_TLS") : set.setting(HTTP + "enabled"));
     }
 
     public boolean hasTransportTls() {
@@ -30,8 +34,11 @@ public record NodeSecurity(NodeSet set) {
 
     /** Whether nodes compare the certificate of another node with its address. */
     public boolean verifiesNodeNames() {
-        return (isBitnami() ? set.variable("ELASTICSEARCH_TLS_VERIFICATION_MODE") : set.setting(TRANSPORT + "verification_mode"))
-                .orElse("full").equals("full");
+        return (isBitnami()
+                        ? set.variable("ELASTICSEARCH_TLS_VERIFICATION_MODE")
+                        : set.setting(TRANSPORT + "verification_mode"))
+                .orElse("full")
+                .equals("full");
     }
 
     /** The paths of the PEM files with the authorities for transport. */
@@ -73,18 +80,26 @@ public record NodeSecurity(NodeSet set) {
     }
 
     private Optional<String> fromVariable(String name) {
-        return set.variable(name).or(() -> text(set.variable(name + "_FILE").stream().toList()));
+        return set.variable(name)
+                .or(() -> text(set.variable(name + "_FILE").stream().toList()));
     }
 
     private List<String> paths(String setting, String fileOfBitnami) {
         if (isBitnami()) {
             return isTrue(set.variable("ELASTICSEARCH_TLS_USE_PEM")) ? List.of("certs/" + fileOfBitnami) : List.of();
         }
-        return set.setting(setting).stream().flatMap(list -> Stream.of(list.split(","))).map(String::strip).toList();
+        return set.setting(setting).stream()
+                .flatMap(list -> Stream.of(list.split(",")))
+                .map(String::strip)
+                .toList();
     }
 
     private Optional<String> text(List<String> paths) {
-        return paths.stream().findFirst().flatMap(set::file).flatMap(key -> key.text(set.namespace())).filter(text -> !text.isBlank());
+        return paths.stream()
+                .findFirst()
+                .flatMap(set::file)
+                .flatMap(key -> key.text(set.namespace()))
+                .filter(text -> !text.isBlank());
     }
 
     private boolean isBitnami() {

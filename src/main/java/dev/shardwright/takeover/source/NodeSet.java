@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** A StatefulSet of the old owner, and what its pods read from variables and mounted files. */
 public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode container, Namespace namespace) {
     private static final String POD = "/spec/template/spec";
@@ -35,7 +36,9 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
                 return Optional.of(new NodeSet(SourceKind.ECK, set, container, namespace));
             } else if (!eck && variables.contains("ELASTICSEARCH_CLUSTER_HOSTS")) {
                 return Optional.of(new NodeSet(SourceKind.BITNAMI, set, container, namespace));
-            } else if (!eck && variables.contains("node.name") && set.annotations().containsKey("esMajorVersion")) {
+            } else if (!eck
+                    && variables.contains("node.name")
+                    && set.annotations().containsKey("esMajorVersion")) {
                 return Optional.of(new NodeSet(SourceKind.ELASTIC_CHART, set, container, namespace));
             }
         }
@@ -55,7 +58,9 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
     }
 
     public List<String> podNames() {
-        return IntStream.range(0, replicas()).mapToObj(ordinal -> name() + "-" + ordinal).toList();
+        return IntStream.range(0, replicas())
+                .mapToObj(ordinal -> name() + "-" + ordinal)
+                .toList();
     }
 
     public Map<String, String> podLabels() {
@@ -71,20 +76,26 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
     }
 
     public JsonNode dataMount() {
-        String path = kind == SourceKind.BITNAMI ? "/bitnami/elasticsearch/data" : setting("path.data").orElse(HOME + "/data");
+        String path = kind == SourceKind.BITNAMI
+                ? "/bitnami/elasticsearch/data"
+                : setting("path.data").orElse(HOME + "/data");
         return Json.entry(container.path("volumeMounts"), "mountPath", path);
     }
 
     /** The name of the claim template of the data folder; empty if the data is on another kind of volume. */
     public Optional<String> claimTemplate() {
-        return statefulSet.at("/spec/volumeClaimTemplates").valueStream()
+        return statefulSet
+                .at("/spec/volumeClaimTemplates")
+                .valueStream()
                 .map(template -> template.at("/metadata/name").asText())
                 .filter(dataMount().path("name").asText()::equals)
                 .findFirst();
     }
 
     public int user() {
-        return container.at("/securityContext/runAsUser").asInt(statefulSet.at(POD + "/securityContext/runAsUser").asInt(1000));
+        return container
+                .at("/securityContext/runAsUser")
+                .asInt(statefulSet.at(POD + "/securityContext/runAsUser").asInt(1000));
     }
 
     public int httpPort() {
@@ -96,19 +107,30 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
     }
 
     private int port(String setting, String variable, int usual) {
-        return setting(setting).or(() -> variable(variable)).filter(text -> text.matches("[0-9]{1,5}")).map(Integer::valueOf).orElse(usual);
+        return setting(setting)
+                .or(() -> variable(variable))
+                .filter(text -> text.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf)
+                .orElse(usual);
     }
 
     public Optional<String> variable(String name) {
         JsonNode variable = Json.entry(container.path("env"), "name", name);
         JsonNode secret = variable.at("/valueFrom/secretKeyRef");
         if (secret.isObject()) {
-            return new DataKey(Kind.SECRET, secret.path("name").asText(), secret.path("key").asText()).text(namespace);
+            return new DataKey(
+                            Kind.SECRET,
+                            secret.path("name").asText(),
+                            secret.path("key").asText())
+                    .text(namespace);
         }
-        return Optional.ofNullable(variable.path("value").textValue()).or(() -> container.path("envFrom").valueStream()
+        return Optional.ofNullable(variable.path("value").textValue()).or(() -> container
+                .path("envFrom")
+                .valueStream()
                 .flatMap(from -> Stream.of(
                         new DataKey(Kind.SECRET, from.at("/secretRef/name").asText(), name),
-                        new DataKey(Kind.CONFIG_MAP, from.at("/configMapRef/name").asText(), name)))
+                        new DataKey(
+                                Kind.CONFIG_MAP, from.at("/configMapRef/name").asText(), name)))
                 .flatMap(key -> key.text(namespace).stream())
                 .findFirst());
     }
@@ -118,7 +140,9 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
         Optional<DataKey> yml = kind == SourceKind.ECK
                 ? Optional.of(new DataKey(Kind.SECRET, name() + "-es-config", "elasticsearch.yml"))
                 : file("elasticsearch.yml");
-        return variable(name).or(() -> yml.flatMap(key -> key.text(namespace)).flatMap(Json::readYaml).flatMap(all -> find(all, name)));
+        return variable(name).or(() -> yml.flatMap(key -> key.text(namespace))
+                .flatMap(Json::readYaml)
+                .flatMap(all -> find(all, name)));
     }
 
     private static Optional<String> find(JsonNode map, String name) {
@@ -126,10 +150,14 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
         if (value.isArray()) {
             return Optional.of(value.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")));
         }
-        return value.isValueNode() ? Optional.of(value.asText()) : map.propertyStream()
-                .filter(part -> name.startsWith(part.getKey() + "."))
-                .flatMap(part -> find(part.getValue(), name.substring(part.getKey().length() + 1)).stream())
-                .findFirst();
+        return value.isValueNode()
+                ? Optional.of(value.asText())
+                : map.propertyStream()
+                        .filter(part -> name.startsWith(part.getKey() + "."))
+                        .flatMap(part -> find(
+                                part.getValue(), name.substring(part.getKey().length() + 1))
+                                .stream())
+                        .findFirst();
     }
 
     /** Where a file comes from. A relative path begins in the configuration folder. */
@@ -137,10 +165,13 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
         return mount(path).flatMap(mount -> {
             String rest = absolute(path).substring(folder(mount).length());
             String inVolume = (mount.path("subPath").asText() + rest).replaceFirst("^/", "");
-            JsonNode volume = Json.entry(statefulSet.at(POD + "/volumes"), "name", mount.path("name").asText());
-            return Stream.concat(Stream.of(volume), volume.at("/projected/sources").valueStream())
+            JsonNode volume = Json.entry(
+                    statefulSet.at(POD + "/volumes"), "name", mount.path("name").asText());
+            return Stream.concat(
+                            Stream.of(volume), volume.at("/projected/sources").valueStream())
                     .flatMap(part -> Stream.of(
-                            key(Kind.SECRET, part.path("secret"), inVolume), key(Kind.CONFIG_MAP, part.path("configMap"), inVolume)))
+                            key(Kind.SECRET, part.path("secret"), inVolume),
+                            key(Kind.CONFIG_MAP, part.path("configMap"), inVolume)))
                     .filter(key -> key.text(namespace).isPresent())
                     .findFirst();
         });
@@ -148,16 +179,23 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
 
     /** Kubernetes never updates a file that is mounted with a subPath. */
     public boolean isUpdated(String path) {
-        return mount(path).filter(mount -> mount.path("subPath").asText().isEmpty()).isPresent();
+        return mount(path)
+                .filter(mount -> mount.path("subPath").asText().isEmpty())
+                .isPresent();
     }
 
     private static DataKey key(Kind kind, JsonNode source, String path) {
         String name = source.path("secretName").asText(source.path("name").asText());
-        return new DataKey(kind, name, Json.entry(source.path("items"), "path", path).path("key").asText(path));
+        return new DataKey(
+                kind,
+                name,
+                Json.entry(source.path("items"), "path", path).path("key").asText(path));
     }
 
     private Optional<JsonNode> mount(String path) {
-        return container.path("volumeMounts").valueStream()
+        return container
+                .path("volumeMounts")
+                .valueStream()
                 .filter(mount -> (absolute(path) + "/").startsWith(folder(mount) + "/"))
                 .max(Comparator.comparingInt(mount -> folder(mount).length()));
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /**
  * A cluster of another owner.
  *
@@ -22,8 +23,8 @@ public record Source(SourceKind kind, String name, List<NodeSet> sets) {
     public static List<Source> in(Namespace namespace) {
         Map<String, List<NodeSet>> groups = new TreeMap<>();
         for (KubeObject set : namespace.all(Kind.STATEFUL_SET)) {
-            NodeSet.of(set, namespace).filter(nodes -> nodes.replicas() > 0).ifPresent(nodes -> groups
-                    .computeIfAbsent(nodes.kind() + "/" + name(nodes), key -> new ArrayList<>())
+            NodeSet.of(set, namespace).filter(nodes -> nodes.replicas() > 0).ifPresent(nodes -> groups.computeIfAbsent(
+                            nodes.kind() + "/" + name(nodes), key -> new ArrayList<>())
                     .add(nodes));
         }
         return groups.values().stream()
