@@ -39,7 +39,9 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
                     "dev.shardwright..plan..",
                     "dev.shardwright..resources..",
+                    "dev.shardwright.takeover.preflight..",
                     "dev.shardwright.capacity..",
+                    "dev.shardwright.convert..",
                     "dev.shardwright.cluster.autoscaling..")
             .or(nameMatching(DECISIONS_OF_WORKFLOWS))
             .or(nameMatching(DECISIONS_OF_KIBANA));
@@ -144,6 +146,10 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.cluster..")
             .layer("command")
             .definedBy("dev.shardwright.command..")
+            .layer("takeover")
+            .definedBy("dev.shardwright.takeover..")
+            .layer("convert")
+            .definedBy("dev.shardwright.convert..")
             .layer("capacity")
             .definedBy("dev.shardwright.capacity..")
             .layer("workflow")
@@ -159,7 +165,7 @@ class ArchitectureTest {
             .whereLayer("operator")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("kibana")
-            .mayOnlyBeAccessedByLayers("operator")
+            .mayOnlyBeAccessedByLayers("operator", "convert")
             .whereLayer("lifecycle")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("snapshot")
@@ -173,7 +179,11 @@ class ArchitectureTest {
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("command")
-            .mayOnlyAccessLayers("capacity")
+            .mayOnlyAccessLayers("capacity", "convert", "takeover")
+            .whereLayer("takeover")
+            .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("takeover")
+            .mayOnlyAccessLayers("convert", "elasticsearch", "certificates", "kubernetes", "api")
             .whereLayer("capacity")
             .mayOnlyBeAccessedByLayers("command", "cluster")
             .whereLayer("capacity")
