@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** The resources of the main container, and the heap of Elasticsearch. */
 final class Memory {
     private static final String DEFAULT = "2Gi";
+    private static final String LEAST = "2Mi";
     private static final long KIB = 1024;
     private static final long MIB = KIB * KIB;
     private static final Pattern MAXIMUM =
@@ -31,6 +32,9 @@ final class Memory {
                 for (Field amount : place.get(kind).entries()) {
                     JsonNode value = amount.peek();
                     String text = amount.quantity().orElseThrow();
+                    if (amount.key().equals("memory") && Quantities.isMore(LEAST, text)) {
+                        throw amount.invalid("is less than " + LEAST + ": write a unit such as Mi or Gi");
+                    }
                     // The API server takes whole numbers and texts.
                     into.withObject("/resources/" + kind)
                             .set(amount.key(), value.isInt() ? value : TextNode.valueOf(text));

@@ -64,7 +64,8 @@ final class ServiceFields {
         }
         // The headless Service of the operator has the transport port, but only inside Kubernetes.
         if (number == port || (number == Names.TRANSPORT_PORT && type.equals("ClusterIP"))) {
-            entry.skip();
+            entry.skipAll("name", "targetPort", "nodePort");
+            entry.get("protocol").skipIf("TCP");
         } else {
             entry.refuse("the Service of the operator has only the port " + port + ". For " + number
                     + ", create your own Service for the same pods");
