@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class Bench {
     private static final List<String> ORDER =
-            List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "shards", "start");
+            List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "shards", "start", "takeover");
 
     private Bench() {}
 
@@ -63,6 +63,7 @@ final class Bench {
             case "passes" -> new PassesSection();
             case "shards" -> new ShardsSection();
             case "start" -> new StartSection();
+            case "takeover" -> new TakeoverSection();
             default ->
                 MassSection.clusters(name)
                         .<Section>map(MassSection::new)

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 enum Fixture {
     ECK("eck", "shop", "shop-es-http"),
     ELASTIC_CHART("elastic-chart", "elasticsearch", "elasticsearch-master"),
+    /** With a second release of the chart: two data nodes in the same cluster. */
+    TWO_RELEASES("elastic-chart", "elasticsearch", "elasticsearch-master"),
     BITNAMI("bitnami", "elastic", "wiki-elasticsearch");
 
     static final String NAMESPACE = "search";
@@ -58,6 +60,9 @@ enum Fixture {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        if (this == TWO_RELEASES) {
+            text += dataRelease(text);
+        }
         String filled = Pattern.compile("(?<![$])[$][{](\\w+)}")
                 .matcher(text)
                 .replaceAll(
@@ -69,6 +74,16 @@ enum Fixture {
                         .filter(kind -> kind.toString().equals(json.path("kind").asText()))
                         .map(kind -> stored(new KubeObject(kind, json))))
                 .toList();
+    }
+
+    /** It uses the Secrets and the master nodes of the first release. */
+    private static String dataRelease(String masters) {
+        return masters.substring(masters.indexOf("---\napiVersion: v1\nkind: Service"))
+                .replaceAll("(?<!seed_hosts, value: )elasticsearch-master(?!-certs|-credentials)", "elasticsearch-data")
+                .replaceAll("(?m)^.*initial_master_nodes.*\n", "")
+                .replace("\"master,data,", "\"data,")
+                .replace("logs", "logs-data")
+                .replace("${REPLICAS}", "2");
     }
 
     private static KubeObject stored(KubeObject object) {

@@ -10,6 +10,9 @@ import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.preflight.ChoicesBuilder;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -241,7 +244,8 @@ class PreflightTest {
         resource.withObject("/spec").put("version", "9.1.0").put("clusterName", "other");
         ObjectNode pool = (ObjectNode) resource.at("/spec/nodePools/0");
         pool.put("replicas", 5).putArray("roles").add("master").add("data_hot");
-        pool.withObject("/storage").put("storageClassName", "fast");
+        pool.withObject("/storage").put("storageClassName", "fast").put("size", "512Mi");
+        resource.withObject("/spec/placement").put("zoneKey", "topology.kubernetes.io/zone");
         choose(world, choices -> choices.resource(Optional.of(resource)));
         assertThat(world.forwards()).isEqualTo(Ending.REFUSED);
         assertThat(world.output())
@@ -250,6 +254,8 @@ class PreflightTest {
                         "spec.clusterName must be shop",
                         "].replicas",
                         "].roles",
+"].storage.size",
+"spec.placement.zoneKey",
                         "].storage.storageClassName");
     }
 
@@ -268,6 +274,10 @@ class PreflightTest {
         assertThat(secret.apply("auth/userFiles/0").data("users")).contains("kibana_system:" + Fixture.HASH + "\n");
         assertThat(secret.apply("auth/userFiles/0").data("users_roles")).contains("kibana_system:kibana_system\n");
         assertThat(cluster.at("/spec").findValuesAsText("secretName")).allMatch(name -> name.contains("-kept-"));
+        assertThat(Stream.of("auth/elasticUser", "http/tls", "auth/userFiles/0").map(secret))
+                .as("the operator takes the copies for Secrets of the user")
+                .noneMatch(copy -> NamedSecrets.isMadeByOperator(
+                        Serialization.unmarshal(copy.json().toString(), Secret.class)));
     }
 
     @Test

@@ -128,7 +128,7 @@ class TakeoverApiServerTest {
                         "no usable answer",
                         "elasticsearch-master-0: ",
                         "Nothing was changed")
-                .doesNotContain("refuses the ElasticCluster", "io.fabric8", "\tat ");
+                .doesNotContain("refuses the ElasticCluster", "io.fabric8", "LogManager", "Unsafe", "\tat ");
         assertThat(kubernetes.list(Kind.CLUSTER)).isEmpty();
     }
 

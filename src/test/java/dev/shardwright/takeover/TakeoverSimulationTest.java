@@ -29,6 +29,7 @@ class TakeoverSimulationTest {
         return Stream.of(
                 Arguments.of(Fixture.ECK, false),
                 Arguments.of(Fixture.ELASTIC_CHART, false),
+                Arguments.of(Fixture.TWO_RELEASES, false),
                 Arguments.of(Fixture.ECK, true),
                 Arguments.of(Fixture.ELASTIC_CHART, true),
                 Arguments.of(Fixture.BITNAMI, true));
@@ -306,7 +307,7 @@ class TakeoverSimulationTest {
 
     private static void assertMoved(World world) {
         world.settle();
-        assertThat(world.nodes.running()).as(world::output).hasSize(3).allMatch(FakeNodes::isNew);
+        assertThat(world.nodes.running()).as(world::output).hasSize(world.nodes.roles.size()).allMatch(FakeNodes::isNew);
         assertThat(world.api.all(Kind.CLUSTER)).singleElement().satisfies(cluster -> {
             assertThat(cluster.at("/spec").has("takeover")).isFalse();
             assertThat(cluster.at("/spec").has("transport")).isFalse();

@@ -3,6 +3,7 @@ package dev.shardwright.e2e.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -34,7 +35,6 @@ import java.util.UUID;
  * <ul>
  *   <li>{@link #elastic} asks the pods that the clients' Service selects at that moment, with the old password and the
  *       old CA. {@link #nodes} asks the old owner's pods.
- *   <li>ECK would copy a further CA for transport from its resource to the nodes. Call {@link #trust} instead.
  *   <li>As with a stopped ECK, the seed hosts of ECK's nodes are the addresses that the pods had at the start.
  *   <li>{@link #close} sets the volumes back to the reclaim policy Delete, so that they go with the namespace.
  * </ul>
@@ -45,6 +45,9 @@ public final class SourceCluster implements AutoCloseable {
 
     /** Of the user reporter in {@link Source#ECK}. No Secret contains it. */
     public static final String REPORTER_PASSWORD = "password-of-reporter";
+
+    /** Elasticsearch copies a shard that has missed more than a tenth of its documents, so a few would not do. */
+    public static final int DOCUMENTS = 10_000;
 
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
@@ -124,22 +127,26 @@ public final class SourceCluster implements AutoCloseable {
                 .allMatch(Readiness::isPodReady));
     }
 
-    /** Adds a CA to those that ECK's nodes trust for transport, and waits until each node has loaded it. */
-    public void trust(String authority) {
-        String secret = "shop-es-default-es-transport-certs";
-        String both = namespace.secret(secret, "ca.crt").strip() + "\n" + authority;
-        client.secrets()
-                .inNamespace(namespace.name())
-                .withName(secret)
-                .patch(MERGE, Serialization.asJson(Map.of("stringData", Map.of("ca.crt", both))));
-        refreshMounts();
-        String serial = serialNumber(authority);
+    /**
+     * Creates an index with two shards, a replica and {@link #DOCUMENTS} documents. The primaries note only twice a minute
+     * what each copy has. A copy that stops before that seems to have missed all documents, so this waits for it.
+     */
+    public void fill(String index) {
         try (Elastic api = nodes()) {
-            Waiting.until("the nodes to load the CA", Duration.ofMinutes(3), () -> "", () -> pods().stream()
-                    .allMatch(pod -> api.get(Pods.name(pod), "/_ssl/certificates")
-                            .findValuesAsText("serial_number")
-                            .contains(serial)));
+            api.send("PUT", "/" + index, """
+                    {"settings": {"number_of_shards": 2, "number_of_replicas": 1}}""");
+            api.index(index, DOCUMENTS);
+            Waiting.until("current retention leases of " + index, Duration.ofMinutes(3), () -> "", () -> {
+                JsonNode shards = api.get("/" + index + "/_stats/docs?level=shards").path("indices").path(index).path("shards");
+                return shards.findValues("retaining_seq_no").size() == 8
+                        && shards.valueStream().flatMap(JsonNode::valueStream).allMatch(SourceCluster::hasCurrentLeases);
+            });
         }
+    }
+
+    private static boolean hasCurrentLeases(JsonNode copy) {
+        long last = copy.at("/seq_no/max_seq_no").asLong();
+        return copy.findValues("retaining_seq_no").stream().allMatch(number -> number.asLong() > last);
     }
 
     @Override
@@ -201,23 +208,6 @@ public final class SourceCluster implements AutoCloseable {
                 pods().stream().map(p -> p.getStatus().getPodIP() + ":9300").collect(joining("\\n")));
         String owned = Serialization.asJson(Map.of("metadata", Map.of("ownerReferences", List.of(applyOwned()))));
         claims().forEach(claim -> client.resource(claim).patch(MERGE, owned));
-    }
-
-    /** The kubelet updates the mounted Secrets of a pod at once when the pod changes. */
-    private void refreshMounts() {
-        String change = """
-                {"metadata": {"annotations": {"update.k8s.elastic.co/timestamp": "%s"}}}""".formatted(UUID.randomUUID());
-        pods().forEach(pod -> client.resource(pod).patch(MERGE, change));
-    }
-
-    private static String serialNumber(String pem) {
-        try {
-            var certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8)));
-            return certificate.getSerialNumber().toString(16);
-        } catch (CertificateException e) {
-            throw new IllegalArgumentException("not a certificate: " + pem, e);
-        }
     }
 
     private PodHttp http(String user, String password) {

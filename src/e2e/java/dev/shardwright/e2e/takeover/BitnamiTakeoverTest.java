@@ -7,6 +7,7 @@ import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Source;
 import dev.shardwright.e2e.harness.SourceCluster;
+import dev.shardwright.e2e.harness.TakeoverProcess;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import java.util.Map;

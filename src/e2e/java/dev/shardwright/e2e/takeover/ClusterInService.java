@@ -2,6 +2,7 @@ package dev.shardwright.e2e.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
@@ -24,13 +25,9 @@ record ClusterInService(
     private static final String INDEX = "orders";
     private static final String PASSWORD = "password-of-clerk";
 
-    /** With fewer, Elasticsearch would prefer to copy files, because the writes during a restart are over a tenth of all. */
-    private static final int DOCUMENTS = 10_000;
-
     static ClusterInService of(TestNamespace namespace, Source source, SourceCluster old) {
+        old.fill(INDEX);
         try (Elastic api = old.elastic()) {
-            api.send("PUT", "/" + INDEX, "{\"settings\": {\"number_of_shards\": 2, \"number_of_replicas\": 1}}");
-            api.index(INDEX, DOCUMENTS);
             if (source.hasSecurity()) {
                 api.send(
                         "PUT",
@@ -54,6 +51,10 @@ record ClusterInService(
                 api.get("/").path("cluster_name").asText(),
                 "node IDs",
                 nodes,
+                "voters",
+                api.get("/_cluster/state/metadata?filter_path=metadata.cluster_coordination")
+                        .at("/metadata/cluster_coordination/last_committed_config")
+                        .valueStream().map(JsonNode::asText).sorted().toList(),
                 "API keys",
                 source.hasSecurity() ? api.get("/_security/api_key").findValuesAsText("id") : List.of());
     }
@@ -83,9 +84,9 @@ record ClusterInService(
         assertThat(identity(api, source)).isEqualTo(identity);
         application.assertNothingLost(api);
         api.send("POST", "/" + INDEX + "/_refresh", null);
-        assertThat(api.count(INDEX)).isGreaterThan(DOCUMENTS);
+        assertThat(api.count(INDEX)).isGreaterThan(SourceCluster.DOCUMENTS);
         assertThat(api.get("/_nodes/shutdown").path("nodes")).isEmpty();
-        assertThat(api.get("/_cluster/settings?flat_settings=true").toString()).doesNotContain("allocation.enable");
+        assertThat(api.get("/_cluster/settings?flat_settings=true").toString()).doesNotContain("allocation.enable", "shardwright");
         if (source.hasSecurity()) {
             assertLogsIn("clerk", PASSWORD);
         }

@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch.takeover;
 
+import co.elastic.clients.elasticsearch._types.ExpandWildcard;
+import co.elastic.clients.elasticsearch.indices.FlushRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -163,8 +165,8 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     @Override
     public Reply<Done> flush() {
-        return client.ask(Request.post(
-                        "/_flush?expand_wildcards=open,hidden", Optional.empty(), JsonNode.class, any -> new Done())
+        FlushRequest flush = FlushRequest.of(all -> all.expandWildcards(ExpandWildcard.Open, ExpandWildcard.Hidden));
+        return client.ask(Request.checked(FlushRequest._ENDPOINT, flush, JsonNode.class, any -> new Done())
                 .as(Limits.Kind.SLOW));
     }
 

@@ -39,8 +39,11 @@ public record TakeoverRecord(
         List<TrustFile> trust,
         List<String> seedHosts,
         Map<String, String> podLabels) {
-    /** On the objects that the command creates: the name of the ElasticCluster. */
-    public static final String LABEL = Names.GROUP + "/takeover";
+    /**
+     * On the objects that the command creates: the name of the ElasticCluster. The copies of Secrets belong to the user,
+     * and the operator would take a Secret with a label of its own prefix for one that it has made.
+     */
+    public static final String LABEL = "takeover." + Names.GROUP + "/cluster";
 
     private static final String KEY = "takeover.json";
 

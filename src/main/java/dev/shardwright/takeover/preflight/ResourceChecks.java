@@ -3,7 +3,11 @@ package dev.shardwright.takeover.preflight;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
+import dev.shardwright.elasticsearch.cluster.Awareness;
+import dev.shardwright.elasticsearch.cluster.ClusterView;
+import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.takeover.ClusterInventory;
+import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.source.NodeSet;
@@ -18,6 +22,7 @@ final class ResourceChecks {
     private static final List<String> PLACING_ROLES =
             List.of("master", "voting_only", "data_content", "data_hot", "data_warm", "data_cold", "data_frozen");
 
+    private static final String SIZE = "/spec/resources/requests/storage";
     private static final String LATER = " Use the same in the resource, and change it after the takeover.";
 
     private ResourceChecks() {}
@@ -41,6 +46,7 @@ final class ResourceChecks {
                 .filter(name -> !name.equals(Objects.requireNonNullElse(spec.clusterName(), draft.name())))
                 .ifPresent(name -> findings.obstacle("spec.clusterName must be " + name + "."));
         survey.inventory().asOptional().ifPresent(inventory -> software(survey, spec, inventory, findings));
+        zones(survey, spec, findings);
         for (NodePool pool : spec.nodePools()) {
             Optional<NodeSet> set = Optional.ofNullable(draft.pools().get(pool.name()));
             int replicas = set.map(NodeSet::replicas).orElse(0);
@@ -84,6 +90,19 @@ final class ResourceChecks {
         }
     }
 
+    /** As soon as a new node is the master, it would move all shards off the nodes without a zone. */
+    private static void zones(Survey survey, ElasticClusterSpec spec, Findings findings) {
+        List<String> without = survey.pods().stream()
+                .flatMap(pod -> survey.member(pod).stream())
+                .filter(member -> Roles.holdShards(member.roles()) && !member.attributes().containsKey(Awareness.ZONE))
+                .map(ClusterView.Member::name)
+                .toList();
+        if (survey.isRolling() && spec.placement().zoneKey() != null && !without.isEmpty()) {
+            findings.obstacle("spec.placement.zoneKey: the nodes " + ShortList.of(without)
+                    + " have no attribute zone, so they could keep no shard. Set the field after the takeover, or use --full-stop.");
+        }
+    }
+
     private static void pool(Survey survey, NodePool pool, NodeSet set, Findings findings) {
         String field = "spec.nodePools[" + pool.name() + "].";
         List<String> wanted =
@@ -95,6 +114,12 @@ final class ResourceChecks {
                 .findFirst()
                 .ifPresent(member ->
                         findings.obstacle(field + "roles: " + member.name() + " has " + member.roles() + "." + LATER));
+        String size = pool.storage() == null ? null : pool.storage().size();
+        survey.claims(set).stream()
+                .filter(claim -> size != null && Quantities.isMore(claim.text(SIZE), size))
+                .findFirst()
+                .ifPresent(claim -> findings.obstacle(field + "storage.size: " + claim + " has " + claim.text(SIZE)
+                        + ". Use at least the size of the largest claim, and change it after the takeover."));
         String storageClass = pool.storage() == null ? null : pool.storage().storageClassName();
         survey.claims(set).stream()
                 .filter(claim -> storageClass != null && !storageClass.equals(claim.text("/spec/storageClassName")))

@@ -1,34 +1,36 @@
-package dev.shardwright.e2e.takeover;
+package dev.shardwright.e2e.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.e2e.harness.Console;
-import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.operator.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Runs the command takeover in a process of its own, as a user does. */
-record TakeoverProcess(TestNamespace namespace, String... usual) {
-    record Result(int exitCode, String output) {}
+public record TakeoverProcess(TestNamespace namespace, String... usual) {
+    public record Result(int exitCode, String output, double seconds) {}
 
-    Result run(String... options) {
+    public Result run(String... options) {
         return run(Optional.empty(), options);
     }
 
-    void succeed(String... options) {
+    public Result succeed(String... options) {
         Result result = run(options);
         assertThat(result.exitCode()).as(result.output()).isZero();
+        assertThat(result.output()).as("logs of libraries").doesNotContain("WARNING", "ERROR");
+        return result;
     }
 
     /** Kills it as soon as it has printed this text. */
-    void killAt(String text) {
+    public void killAt(String text) {
         assertThat(run(Optional.of(text)).output()).contains(text);
     }
 
@@ -50,6 +52,7 @@ record TakeoverProcess(TestNamespace namespace, String... usual) {
                 .ifPresent(file -> command.addAll(List.of("--kubeconfig", file)));
         command.addAll(List.of(usual));
         command.addAll(List.of(options));
+        Instant began = Instant.now();
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -63,7 +66,8 @@ record TakeoverProcess(TestNamespace namespace, String... usual) {
                         break;
                     }
                 }
-                return new Result(process.waitFor(), output.toString());
+                int exitCode = process.waitFor();
+ return new Result(exitCode, output.toString(), Duration.between(began, Instant.now()).toMillis() / 1000.0);
             } finally {
                 process.destroyForcibly();
             }
