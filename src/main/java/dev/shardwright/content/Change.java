@@ -1,0 +1,40 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One write to the cluster.
+ *
+ * @param isRepair whether another client has caused it, and not a change of the spec
+ */
+record Change(ObjectId id, Action action, Write write, boolean isRepair) {
+    /** What users read in the status. */
+    enum Action {
+        Create,
+        Update,
+        Adopt,
+        Delete
+    }
+
+    /** The request. There is none that deletes or closes an index. */
+    sealed interface Write {}
+
+    /** A null resets the setting. */
+    record SetSetting(JsonNode value) implements Write {}
+
+    record PutObject(ObjectNode body) implements Write {}
+
+    record DeleteObject() implements Write {}
+
+    /** @param needs the templates of the spec from which the index gets settings that cannot be changed later */
+    record CreateIndex(ObjectNode body, Set<ObjectId> needs) implements Write {}
+
+    record SetIndexSettings(Map<String, JsonNode> settings) implements Write {}
+
+    record PutMappings(ObjectNode mappings) implements Write {}
+
+    record PutAlias(String alias, ObjectNode body) implements Write {}
+}

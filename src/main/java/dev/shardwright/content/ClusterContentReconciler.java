@@ -1,0 +1,66 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.connection.ConnectionPool;
+import dev.shardwright.kubernetes.cache.TrimmedItemStore;
+import dev.shardwright.workflow.reconcile.WorkflowReconciler;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
+import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import jakarta.inject.Singleton;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the {@link ContentWorkflow} of each ClusterContent, and the {@link ContentDeletion} of each that is deleted. */
+@ControllerConfiguration(
+        name = "clustercontent",
+        fieldManager = "shardwright",
+        informer = @Informer(itemStore = TrimmedItemStore.class, informerListLimit = TrimmedItemStore.PAGE),
+        finalizerName = "shardwright.dev/content",
+        maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.HOURS))
+@Singleton
+@GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
+public final class ClusterContentReconciler
+        extends WorkflowReconciler<ClusterContent, ClusterContentStatus, KubernetesContentReferences>
+        implements Cleaner<ClusterContent> {
+    public ClusterContentReconciler(
+            KubernetesClient client, InstantSource clock, ClusterDirectory directory, ConnectionPool connections) {
+        super(
+                client,
+                clock,
+                directory,
+                connections,
+                ClusterContent::new,
+                ClusterContentStatus.class,
+                ContentReport.READY);
+    }
+
+    @Override
+    public List<EventSource<?, ClusterContent>> prepareEventSources(EventSourceContext<ClusterContent> context) {
+        references =
+                new KubernetesContentReferences(client, clock, directory, context.getPrimaryCache(), signal::changed);
+        directory.onChange(context.getPrimaryCache(), signal::changed);
+        return List.of(signal);
+    }
+
+    @Override
+    public UpdateControl<ClusterContent> reconcile(ClusterContent resource, Context<ClusterContent> context) {
+        return reconcile(resource, context, false, run -> new ContentWorkflow(run, references, clusters));
+    }
+
+    @Override
+    public DeleteControl cleanup(ClusterContent resource, Context<ClusterContent> context) {
+        return cleanup(resource, context, run -> new ContentDeletion(run, references, clusters));
+    }
+}

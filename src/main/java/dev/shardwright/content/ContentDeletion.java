@@ -1,0 +1,121 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentSpec;
+import dev.shardwright.api.content.ClusterContentSpec.DeletionPolicy;
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.workflow.WaitingException;
+import dev.shardwright.workflow.Workflow;
+import dev.shardwright.workflow.WorkflowRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Runs before a ClusterContent is removed. It releases the record, so that other resources can adopt the objects, and
+ * removes them first if the deletion policy says so. It always ends: what stays in a cluster does no harm.
+ */
+final class ContentDeletion implements Workflow<ClusterContentStatus> {
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** For the record alone, and for an object that is in use by one of a resource that is deleted at the same time. */
+    private static final Duration SHORT = Duration.ofSeconds(30);
+
+    /** For a cluster that does not answer, if objects must be removed. */
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    private final WorkflowRun<ClusterContent, ClusterContentStatus> run;
+    private final ContentReferences references;
+    private final TargetCluster cluster;
+
+    ContentDeletion(
+            WorkflowRun<ClusterContent, ClusterContentStatus> run,
+            ContentReferences references,
+            TargetClusters clusters) {
+        this.run = run;
+        this.references = references;
+        this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
+    }
+
+    @Override
+    public void run() {
+        try {
+            RecordStore records = new RecordStore(cluster, references);
+            OwnerRule owners = records.read(run.resource());
+            if (removes()) {
+                remove(owners, records);
+            } else {
+                records.write(owners.own().release());
+            }
+        } catch (WaitingException e) {
+            boolean isGone = references.isClusterGone(run.resource());
+            if (!isGone && isWorthWaiting()) {
+                run.repeatAfter(RETRY);
+                throw e;
+            }
+            if (removes() && (!isGone || run.resource().getSpec().external() != null)) {
+                references.report(
+                        run.resource(),
+                        ContentReason.ContentLeft,
+                        "objects and settings may be left in the cluster: " + e.getMessage());
+            }
+        }
+    }
+
+    private boolean removes() {
+        ClusterContentSpec spec = run.resource().getSpec();
+        return spec.deletionPolicy() == DeletionPolicy.Delete && !spec.dryRun();
+    }
+
+    private boolean isWorthWaiting() {
+        ClusterContent content = run.resource();
+        boolean hasReachedIt =
+                content.getStatus() != null && content.getStatus().clusterUUID() != null;
+        return references.mayNotKnowCluster(content) || (removes() ? isWithin(LONG) : hasReachedIt && isWithin(SHORT));
+    }
+
+    /** The indices stay in the record, so that the resource does not create deleted ones if it comes back. */
+    private void remove(OwnerRule known, RecordStore records) {
+        List<ObjectId> marked = Declared.of(run.resource().getSpec()).bodies().keySet().stream()
+                .filter(id -> id.section().kind().isPresent())
+                .toList();
+        OwnerRule owners = known.with(known.own().including(marked, ContentRecord.Entry.INTENDED));
+        Observed observed = new ContentReader(cluster).read(Declared.NOTHING, owners.own(), Set.of());
+        ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Set.of());
+        ContentWriter writer = new ContentWriter(cluster);
+        writer.apply(plan, () -> false);
+        Map<ObjectId, Finding> left = writer.failures();
+        if (!left.isEmpty() && isWithin(SHORT)) {
+            run.repeatAfter(RETRY);
+            return;
+        }
+        if (!left.isEmpty()) {
+            List<String> reasons = left.values().stream()
+                    .map(problem -> problem.id() + " (" + problem.message() + ")")
+                    .toList();
+            references.report(
+                    run.resource(),
+                    ContentReason.ContentLeft,
+                    "these stay in the cluster: " + ShortList.of(reasons, 3));
+        }
+        records.write(known.own().without(id -> id.section() != Section.Indices).release());
+    }
+
+    private boolean isWithin(Duration limit) {
+        return Timestamps.parse(run.resource().getMetadata().getDeletionTimestamp())
+                .filter(start -> run.now().isBefore(start.plus(limit)))
+                .isPresent();
+    }
+
+    @Override
+    public ClusterContentStatus waiting(WaitingException why) {
+        return new ContentReport(run.resource(), run.now())
+                .unknown(why.reason(), "the deletion waits for at most five minutes: " + why.getMessage());
+    }
+}

@@ -1,0 +1,138 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.shardwright.api.Copies;
+import dev.shardwright.kubernetes.Digest;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * What a ClusterContent manages. It is a mark in the cluster, so it outlives the status, other resources can read it, and a
+ * new cluster does not have it. An object is in the record before it is first written.
+ *
+ * @param owner namespace and name of the resource
+ * @param since when the resource was created. If two records have an object, the older resource manages it
+ * @param released whether the resource was deleted. Others may then adopt its objects, and it can continue if it comes back
+ * @param entries by the text of the {@link ObjectId}
+ */
+record ContentRecord(String owner, String since, String clusterUuid, boolean released, Map<String, Entry> entries) {
+    private static final String PREFIX = "content-";
+    private static final int LONGEST_OWNER = 150;
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    /**
+     * What is known about one object.
+     *
+     * @param spec the digest of the body that was applied; empty until it was
+     * @param answer the digest of what the cluster had then, which differs from the body by defaults and notation
+     * @param tombstone for an index that is about to be created: the UUID of the last deleted index of this name
+     * @param seen the declared aliases and the policy that an index has had
+     */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record Entry(String spec, String answer, String tombstone, List<String> seen) {
+        static final Entry INTENDED = new Entry("", "", "", List.of());
+
+        /** It was applied, and it is not known with which body. */
+        static final Entry APPLIED = applied("?", "");
+
+        Entry {
+            spec = Objects.requireNonNullElse(spec, "");
+            answer = Objects.requireNonNullElse(answer, "");
+            tombstone = Objects.requireNonNullElse(tombstone, "");
+            seen = Copies.of(seen);
+        }
+
+        static Entry applied(String spec, String answer) {
+            return new Entry(spec, answer, "", List.of());
+        }
+
+        boolean isApplied() {
+            return !spec.isEmpty();
+        }
+    }
+
+    ContentRecord {
+        since = Objects.requireNonNullElse(since, "");
+        entries = Collections.unmodifiableMap(new TreeMap<>(Copies.of(entries)));
+    }
+
+    /** The name of the mark of a resource. A namespace has no dot, so two resources never have the same. */
+    static String markName(String owner) {
+        String name = owner.replace('/', '.');
+        return PREFIX + (name.length() <= LONGEST_OWNER ? name : Digest.ofText(name));
+    }
+
+    /** The records among the marks of a cluster. One that somebody has damaged counts as lost. */
+    static List<ContentRecord> in(Map<String, String> marks) {
+        return marks.entrySet().stream()
+                .filter(mark -> mark.getKey().startsWith(PREFIX))
+                .flatMap(mark -> parse(mark.getValue())
+                        .filter(record ->
+                                record.owner != null && markName(record.owner).equals(mark.getKey()))
+                        .stream())
+                .toList();
+    }
+
+    private static Optional<ContentRecord> parse(String text) {
+        try {
+            return Optional.ofNullable(JSON.readValue(text, ContentRecord.class));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    String text() {
+        return JSON.valueToTree(this).toString();
+    }
+
+    Optional<Entry> entry(ObjectId id) {
+        return Optional.ofNullable(entries.get(id.toString()));
+    }
+
+    boolean hasApplied(ObjectId id) {
+        return entry(id).filter(Entry::isApplied).isPresent();
+    }
+
+    List<ObjectId> ids() {
+        return entries.keySet().stream()
+                .flatMap(key -> ObjectId.parse(key).stream())
+                .sorted()
+                .toList();
+    }
+
+    /** The record of a resource that exists, with these entries. */
+    ContentRecord with(Map<ObjectId, Entry> next) {
+        Map<String, Entry> byText = new TreeMap<>();
+        next.forEach((id, entry) -> byText.put(id.toString(), entry));
+        return new ContentRecord(owner, since, clusterUuid, false, byText);
+    }
+
+    /** The same with this entry for those objects that have none. */
+    ContentRecord including(Collection<ObjectId> ids, Entry entry) {
+        Map<String, Entry> all = new TreeMap<>(entries);
+        ids.forEach(id -> all.putIfAbsent(id.toString(), entry));
+        return new ContentRecord(owner, since, clusterUuid, released, all);
+    }
+
+    ContentRecord without(Predicate<ObjectId> unwanted) {
+        Map<String, Entry> rest = new TreeMap<>(entries);
+        ids().stream().filter(unwanted).forEach(id -> rest.remove(id.toString()));
+        return new ContentRecord(owner, since, clusterUuid, released, rest);
+    }
+
+    ContentRecord release() {
+        return new ContentRecord(owner, since, clusterUuid, true, entries);
+    }
+}

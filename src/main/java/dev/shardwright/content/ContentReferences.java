@@ -1,0 +1,30 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.connection.ClusterResolver;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a ClusterContent needs from Kubernetes. */
+interface ContentReferences {
+    ClusterResolver.Lookup cluster(ClusterContent content);
+
+    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
+    boolean mayNotKnowCluster(ClusterContent content);
+
+    /** Whether the resource can never reach its cluster again, by the answer of the API server. */
+    boolean isClusterGone(ClusterContent content);
+
+    /** Whether another ClusterContent of this name exists in the same namespace, for the same cluster. */
+    boolean hasSibling(ClusterContent content, String name);
+
+    /** The Restore or Migration to wait for, by the answer of the API server. */
+    Optional<RestoreRule.Wait> restore(ClusterContent content);
+
+    /** The names of the roles in the files of the nodes; none for an external cluster. */
+    Set<String> fileRoles(ClusterContent content);
+
+    /** Writes an event. */
+    void report(ClusterContent content, ContentReason reason, String message);
+}

@@ -1,0 +1,205 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.Reason;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.content.ClusterContentStatusBuilder;
+import dev.shardwright.api.content.ContentChange;
+import dev.shardwright.api.content.ContentFinding;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Creates the status of a ClusterContent. Its lists and messages are limited, so that it stays small. */
+record ContentReport(ClusterContent resource, Instant now) {
+    static final String READY = "Ready";
+
+    private static final String RECONCILING = ConditionType.Reconciling.name();
+    private static final String STALLED = ConditionType.Stalled.name();
+
+    private static final int LISTED = 50;
+    private static final int LONGEST_NAME = 280;
+    private static final int LONGEST_MESSAGE = 600;
+
+    /** It is usual that a cluster does not answer while it starts, or that the operator's privileges arrive late. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
+
+    /** The spec is too large. */
+    ClusterContentStatus refused(String message) {
+        return with(
+                before().declared(null)
+                        .applied(null)
+                        .changes(List.of())
+                        .problems(List.of())
+                        .warnings(List.of()),
+                "False",
+                STALLED,
+                ContentReason.InvalidSpec,
+                message);
+    }
+
+    /** It is not known what the cluster has. */
+    ClusterContentStatus unknown(Reason reason, String message) {
+        boolean needsUser = reason == SnapshotReason.InvalidSpec || reason == SnapshotReason.CredentialsRefused;
+        boolean hasLasted = Conditions.find(resource, READY)
+                .filter(ready -> ready.getStatus().equals("Unknown"))
+                .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()))
+                .filter(since -> !now.isBefore(since.plus(LONGEST_WAIT)))
+                .isPresent();
+        return with(before(), "Unknown", needsUser || hasLasted ? STALLED : RECONCILING, reason, message);
+    }
+
+    /** The changes of the plan are about to be made. */
+    ClusterContentStatus applying(Declared declared, ContentPlan plan) {
+        return with(
+                recorded(declared, plan),
+                "False",
+                RECONCILING,
+                ContentReason.Applying,
+                "applying " + changed(plan.changes()));
+    }
+
+    /** A dry run claims nothing, so the status keeps its settings and indices. */
+    ClusterContentStatus dryRun(Declared declared, ContentPlan plan) {
+        ClusterContentStatusBuilder status = listed(declared, plan);
+        String changes =
+                plan.changes().isEmpty() ? "nothing would change" : "these would change: " + changed(plan.changes());
+        return plan.problems().isEmpty()
+                ? with(status, "True", null, ContentReason.DryRun, "spec.dryRun is true, and " + changes)
+                : stalled(status, plan);
+    }
+
+    /** @param restore why the remaining changes are not made; empty if they are tried again soon */
+    ClusterContentStatus result(Declared declared, ContentPlan plan, Optional<RestoreRule.Wait> restore) {
+        if (restore.isPresent() && !plan.changes().isEmpty()) {
+            boolean hasWritten = restore.get().onlyIndices();
+            return with(
+                    hasWritten ? recorded(declared, plan) : listed(declared, plan),
+                    "False",
+                    RECONCILING,
+                    ContentReason.WaitingForRestore,
+                    restore.get().message() + ". These wait: " + changed(plan.changes()));
+        }
+        if (!plan.problems().isEmpty()) {
+            return stalled(recorded(declared, plan), plan);
+        }
+        if (!plan.changes().isEmpty()) {
+            return applying(declared, plan);
+        }
+        String warnings = plan.warnings().isEmpty()
+                ? ""
+                : ". See status.warnings for " + names(plan.warnings().stream().map(Finding::id));
+        return with(
+                recorded(declared, plan),
+                "True",
+                null,
+                ContentReason.Applied,
+                "the objects and settings of the spec are applied: " + declared.size() + warnings);
+    }
+
+    private ClusterContentStatus stalled(ClusterContentStatusBuilder status, ContentPlan plan) {
+        ContentFinding first = finding(plan.problems().getFirst());
+        List<Finding> others = plan.problems().subList(1, plan.problems().size());
+        String more = others.isEmpty()
+                ? ""
+                : ". See status.problems for " + names(others.stream().map(Finding::id));
+        return with(
+                status,
+                "False",
+                STALLED,
+                plan.problems().getFirst().reason(),
+                first.object() + ": " + first.message() + more);
+    }
+
+    /** The objects of these changes, for a message. */
+    static String changed(List<Change> changes) {
+        return names(changes.stream().map(Change::id));
+    }
+
+    private static String names(Stream<ObjectId> ids) {
+        return ShortList.of(ids.distinct().map(ContentReport::name).toList(), 5);
+    }
+
+    private ClusterContentStatusBuilder recorded(Declared declared, ContentPlan plan) {
+        ContentRecord record = plan.record();
+        return listed(declared, plan)
+                .clusterUUID(record.clusterUuid())
+                .settings(record.ids().stream()
+                        .filter(id -> id.section() == Section.Settings)
+                        .map(ObjectId::name)
+                        .toList())
+                .indices(record.ids().stream()
+                        .filter(id -> id.section() == Section.Indices && record.hasApplied(id))
+                        .map(ObjectId::name)
+                        .toList());
+    }
+
+    private ClusterContentStatusBuilder listed(Declared declared, ContentPlan plan) {
+        long open = Stream.concat(
+                        plan.changes().stream().map(Change::id),
+                        plan.problems().stream().map(Finding::id))
+                .filter(declared::has)
+                .distinct()
+                .count();
+        return before().declared(declared.size())
+                .applied(declared.size() - (int) open)
+                .changes(plan.changes().stream()
+                        .map(change -> new ContentChange(change.action().name(), name(change.id())))
+                        .distinct()
+                        .limit(LISTED)
+                        .toList())
+                .problems(plan.problems().stream()
+                        .limit(LISTED)
+                        .map(ContentReport::finding)
+                        .toList())
+                .warnings(plan.warnings().stream()
+                        .limit(LISTED)
+                        .map(ContentReport::finding)
+                        .toList());
+    }
+
+    private static ContentFinding finding(Finding finding) {
+        return new ContentFinding(
+                name(finding.id()), finding.reason().name(), shortened(finding.message(), LONGEST_MESSAGE));
+    }
+
+    private static String name(ObjectId id) {
+        return shortened(id.toString(), LONGEST_NAME);
+    }
+
+    private static String shortened(String text, int longest) {
+        return text.codePointCount(0, text.length()) <= longest
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, longest - 3)) + "...";
+    }
+
+    private ClusterContentStatusBuilder before() {
+        return resource.getStatus() == null
+                ? ClusterContentStatusBuilder.builder()
+                : ClusterContentStatusBuilder.builder(resource.getStatus());
+    }
+
+    /** @param derived Reconciling or Stalled, for Flux and Helm; null if the resource is ready */
+    private ClusterContentStatus with(
+            ClusterContentStatusBuilder status, String ready, String derived, Reason reason, String message) {
+        List<Condition> conditions =
+                new ArrayList<>(List.of(Conditions.of(resource, now, READY, ready, reason, message)));
+        if (derived != null) {
+            conditions.add(Conditions.of(resource, now, derived, "True", reason, message));
+        }
+        return status.observedGeneration(resource.getMetadata().getGeneration())
+                .cluster(resource.getSpec().clusterName())
+                .conditions(conditions)
+                .build();
+    }
+}

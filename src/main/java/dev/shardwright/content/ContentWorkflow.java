@@ -1,0 +1,171 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentSpec;
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.workflow.WaitingException;
+import dev.shardwright.workflow.Workflow;
+import dev.shardwright.workflow.WorkflowRun;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the cluster, makes all changes of the {@link ContentPlan}, and reads the changed sections once more. The record
+ * in the cluster is written before and after the changes, and not for each of them.
+ */
+final class ContentWorkflow implements Workflow<ClusterContentStatus> {
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration SOON = Duration.ofSeconds(10);
+
+    /** Drift is repaired within five minutes, also if one attempt fails. */
+    private static final Duration DRIFT = Duration.ofMinutes(2);
+
+    /** Only a change of the spec helps, and that starts the workflow at once. */
+    private static final Duration NEVER = Duration.ofHours(1);
+
+    private final WorkflowRun<ClusterContent, ClusterContentStatus> run;
+    private final ContentReferences references;
+    private final TargetCluster cluster;
+    private final RecordStore records;
+    private final ContentReader reader;
+
+    ContentWorkflow(
+            WorkflowRun<ClusterContent, ClusterContentStatus> run,
+            ContentReferences references,
+            TargetClusters clusters) {
+        this.run = run;
+        this.references = references;
+        this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
+        this.records = new RecordStore(cluster, references);
+        this.reader = new ContentReader(cluster);
+    }
+
+    @Override
+    public void run() {
+        Optional<String> excess = Declared.excess(spec());
+        if (excess.isPresent()) {
+            run.write(report().refused(excess.get()));
+            run.repeatAfter(NEVER);
+        } else if (references.mayNotKnowCluster(run.resource())) {
+            run.repeatAfter(POLL);
+        } else {
+            reconcile(Declared.of(spec()));
+        }
+    }
+
+    private void reconcile(Declared declared) {
+        OwnerRule owners = records.read(run.resource());
+        Set<String> fileRoles = spec().roles().isEmpty() ? Set.of() : references.fileRoles(run.resource());
+        Observed observed = reader.read(declared, owners.own(), fileRoles);
+        ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Set.of());
+        if (spec().dryRun()) {
+            run.write(report().dryRun(declared, plan));
+            run.repeatAfter(DRIFT);
+            return;
+        }
+        Optional<RestoreRule.Wait> restore =
+                plan.changes().isEmpty() ? Optional.empty() : references.restore(run.resource());
+        if (restore.map(RestoreRule.Wait::onlyIndices).orElse(true)) {
+            UnaryOperator<ContentPlan> allowed = all -> restore.isPresent() ? all.withoutIndices() : all;
+            if (!allowed.apply(plan).changes().isEmpty()) {
+                plan = apply(declared, plan, observed, owners, allowed);
+            }
+            records.write(allowed.apply(plan).record());
+        }
+        run.write(report().result(declared, plan, restore));
+        run.repeatAfter(pause(plan));
+    }
+
+    /** Returns the plan after the changes. */
+    private ContentPlan apply(
+            Declared declared,
+            ContentPlan first,
+            Observed observed,
+            OwnerRule known,
+            UnaryOperator<ContentPlan> allowed) {
+        ContentPlan plan = allowed.apply(first);
+        boolean claimsMore = records.claimsMore(plan.record());
+        if (claimsMore || isNewSpec()) {
+            run.write(report().applying(declared, plan));
+        }
+        records.write(plan.record());
+        OwnerRule owners = known;
+        if (claimsMore) {
+            // Another resource may have claimed the same objects at the same time.
+            owners = records.read(run.resource());
+            plan = plan.withoutRivalled(owners);
+        }
+        ContentWriter writer = new ContentWriter(cluster);
+        try {
+            writer.apply(plan, () -> references.restore(run.resource()).isEmpty());
+        } catch (WaitingException e) {
+            reportChanges(writer.made());
+            throw e;
+        }
+        reportChanges(writer.made());
+        Set<Section> changed = EnumSet.noneOf(Section.class);
+        plan.changes().forEach(change -> changed.add(change.id().section()));
+        Observed after = reader.reread(changed, declared, plan.record(), observed);
+        return ContentPlan.of(declared, spec().deletionPolicy(), owners.with(plan.record()), after, writer.written())
+                .withFailures(writer.failures());
+    }
+
+    private boolean isNewSpec() {
+        ClusterContentStatus status = run.resource().getStatus();
+        return status == null || !run.resource().getMetadata().getGeneration().equals(status.observedGeneration());
+    }
+
+    private void reportChanges(List<Change> made) {
+        made.stream()
+                .collect(Collectors.groupingBy(Change::isRepair, TreeMap::new, Collectors.toList()))
+                .forEach((isRepair, changes) -> {
+                    String what = changes.stream()
+                            .collect(Collectors.groupingBy(Change::action, TreeMap::new, Collectors.toList()))
+                            .entrySet()
+                            .stream()
+                            .map(action -> action.getKey() + ": " + ContentReport.changed(action.getValue()))
+                            .collect(Collectors.joining("; "));
+                    references.report(
+                            run.resource(),
+                            isRepair ? ContentReason.DriftRepaired : ContentReason.ContentChanged,
+                            what);
+                });
+    }
+
+    /** A problem often ends soon, when resources are applied together. The longer it lasts, the less often it is tried. */
+    private Duration pause(ContentPlan plan) {
+        if (plan.problems().isEmpty()) {
+            return plan.changes().isEmpty() ? DRIFT : SOON;
+        }
+        Duration lasted = Conditions.find(run.resource(), ContentReport.READY)
+                .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()))
+                .map(since -> Duration.between(since, run.now()))
+                .orElse(SOON);
+        return Collections.min(List.of(DRIFT, Collections.max(List.of(SOON, lasted))));
+    }
+
+    @Override
+    public ClusterContentStatus waiting(WaitingException why) {
+        return report().unknown(why.reason(), why.getMessage());
+    }
+
+    private ClusterContentSpec spec() {
+        return run.resource().getSpec();
+    }
+
+    private ContentReport report() {
+        return new ContentReport(run.resource(), run.now());
+    }
+}

@@ -1,0 +1,197 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.ContentKind;
+import dev.shardwright.workflow.WaitingException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Makes the changes of one plan, one request after the other. A change that is refused does not stop the others. */
+final class ContentWriter {
+    private final TargetCluster cluster;
+    private final List<Change> made = new ArrayList<>();
+    private final Map<ObjectId, Finding> failures = new TreeMap<>();
+
+    ContentWriter(TargetCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** The changes that the cluster has accepted. */
+    List<Change> made() {
+        return made;
+    }
+
+    /** The first failure of each object. */
+    Map<ObjectId, Finding> failures() {
+        return failures;
+    }
+
+    /** The objects whose stored form is now the result of their declared body. */
+    Set<ObjectId> written() {
+        return made.stream()
+                .filter(change -> !(change.write() instanceof Change.SetIndexSettings
+                        || change.write() instanceof Change.PutAlias))
+                .map(Change::id)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Makes the changes. One that has failed is tried once more if a later one was made, which may have removed the cause:
+     * a template is refused until the one that it replaces is deleted.
+     *
+     * @param mayChangeIndices asked directly before the first change of an index
+     */
+    void apply(ContentPlan plan, BooleanSupplier mayChangeIndices) {
+        Set<ObjectId> unusable = plan.problems().stream().map(Finding::id).collect(Collectors.toSet());
+        List<Change> settings = plan.changes().stream()
+                .filter(change -> change.write() instanceof Change.SetSetting)
+                .toList();
+        setSettings(settings);
+        List<Change> objects = plan.changes().stream()
+                .filter(change -> !(change.write() instanceof Change.SetSetting))
+                .toList();
+        List<Change> failed = makeAll(objects, unusable, mayChangeIndices);
+        if (!failed.isEmpty()
+                && !made.isEmpty()
+                && objects.indexOf(made.getLast()) > objects.indexOf(failed.getFirst())) {
+            failed.forEach(change -> failures.remove(change.id()));
+            makeAll(failed, unusable, mayChangeIndices);
+        }
+    }
+
+    /** Returns the changes that have failed. */
+    private List<Change> makeAll(List<Change> changes, Set<ObjectId> unusable, BooleanSupplier mayChangeIndices) {
+        List<Change> failed = new ArrayList<>();
+        Optional<Boolean> changesIndices = Optional.empty();
+        for (Change change : changes) {
+            if (change.id().section() == Section.Indices) {
+                changesIndices = changesIndices.or(() -> Optional.of(mayChangeIndices.getAsBoolean()));
+                if (!changesIndices.orElseThrow()) {
+                    continue;
+                }
+            }
+            missingTemplate(change, unusable)
+                    .or(() -> send(change).map(answer -> RefusalRule.problem(change, answer)))
+                    .ifPresentOrElse(
+                            problem -> {
+                                failures.putIfAbsent(change.id(), problem);
+                                failed.add(change);
+                            },
+                            () -> made.add(change));
+        }
+        return failed;
+    }
+
+    private Optional<Finding> missingTemplate(Change change, Set<ObjectId> unusable) {
+        Set<ObjectId> needs = change.write() instanceof Change.CreateIndex create ? create.needs() : Set.of();
+        return needs.stream()
+                .filter(template -> unusable.contains(template) || failures.containsKey(template))
+                .findFirst()
+                .map(template -> new Finding(
+                        change.id(),
+                        ContentReason.DependencyNotApplied,
+                        "it is created when " + template
+                                + " is applied, because an index gets its templates only once"));
+    }
+
+    /** Returns the answer if the change is refused. */
+    private Optional<String> send(Change change) {
+        String name = change.id().name();
+        Optional<ContentKind> kind = change.id().section().kind();
+        return switch (change.write()) {
+            case Change.PutObject(var body) ->
+                ask(api -> api.putObject(kind.orElseThrow(), name, body, change.action() == Change.Action.Create));
+            case Change.DeleteObject unused -> ask(api -> api.deleteObject(kind.orElseThrow(), name));
+            case Change.CreateIndex create -> ask(api -> api.createIndex(name, create.body()));
+            case Change.PutMappings(var mappings) -> ask(api -> api.putMappings(name, mappings));
+            case Change.PutAlias(var alias, var body) -> ask(api -> api.putAlias(name, alias, body));
+            case Change.SetIndexSettings(var settings) ->
+                setAll(settings, (api, some) -> api.putIndexSettings(name, some)).values().stream()
+                        .findFirst();
+            case Change.SetSetting unused -> throw new IllegalArgumentException("settings are sent together");
+        };
+    }
+
+    private void setSettings(List<Change> changes) {
+        Map<String, JsonNode> values = new LinkedHashMap<>();
+        changes.forEach(change -> values.put(change.id().name(), ((Change.SetSetting) change.write()).value()));
+        Map<String, String> refused = setAll(values, ContentApi::putClusterSettings);
+        for (Change change : changes) {
+            Optional.ofNullable(refused.get(change.id().name()))
+                    .ifPresentOrElse(
+                            answer -> failures.put(change.id(), RefusalRule.problem(change, answer)),
+                            () -> made.add(change));
+        }
+    }
+
+    /**
+     * Sends settings together, because some are valid only in combination, such as the disk watermarks. If that is refused,
+     * the ones that the answer names are left out. Returns the answers by refused setting.
+     */
+    private Map<String, String> setAll(
+            Map<String, JsonNode> settings,
+            BiFunction<ContentApi, Map<String, JsonNode>, Reply<Outcome<Done>>> request) {
+        Map<String, String> refused = new TreeMap<>();
+        Map<String, JsonNode> rest = new LinkedHashMap<>(settings);
+        while (!rest.isEmpty()) {
+            Optional<String> answer = ask(api -> request.apply(api, new LinkedHashMap<>(rest)));
+            if (answer.isEmpty()) {
+                break;
+            }
+            Collection<String> named =
+                    rest.size() == 1 ? List.copyOf(rest.keySet()) : RefusalRule.named(rest.keySet(), answer.get());
+            if (named.isEmpty()) {
+                rest.forEach((key, value) -> refused.putAll(setAll(Map.of(key, value), request)));
+                break;
+            }
+            named.forEach(key -> refused.put(key, answer.get()));
+            named.forEach(rest::remove);
+        }
+        return refused;
+    }
+
+    /** Some bodies cause an internal error of the server. That concerns only their object, too. */
+    private Optional<String> ask(Function<ContentApi, Reply<Outcome<Done>>> request) {
+        try {
+            return cluster.ask(api -> request.apply(api.contentApi())) instanceof Outcome.Refused<Done>(var why)
+                    ? Optional.of(text(why))
+                    : Optional.empty();
+        } catch (WaitingException e) {
+            if (e.reason() != SnapshotReason.UnexpectedAnswer) {
+                throw e;
+            }
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** The reason of an invalid template only says that it is invalid. The last cause says why. */
+    private static String text(ErrorResponse why) {
+        String text = ErrorText.of(why);
+        return why.causes().stream()
+                .reduce((earlier, last) -> last)
+                .map(ErrorText::steady)
+                .filter(cause ->
+                        !text.contains(cause.substring(cause.indexOf(':') + 1).strip()))
+                .map(cause -> text + "; caused by " + cause)
+                .orElse(text);
+    }
+}

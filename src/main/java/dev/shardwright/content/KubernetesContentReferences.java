@@ -1,0 +1,142 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.DeletedClusters;
+import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import dev.shardwright.kubernetes.status.EventWriter;
+import dev.shardwright.snapshot.RepositoryClusters;
+import dev.shardwright.workflow.reconcile.WorkflowReconciler;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.Cache;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** The objects that ClusterContents refer to. Restores and Migrations are read only before a change, so they need no cache. */
+final class KubernetesContentReferences implements ContentReferences, WorkflowReconciler.RelatedObjects {
+    private static final Logger LOG = Logger.getLogger(KubernetesContentReferences.class);
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    private final KubernetesClient client;
+    private final InstantSource clock;
+    private final Cache<ClusterContent> contents;
+    private final RepositoryClusters clusters;
+    private final DeletedClusters deleted;
+    private final StartupGracePeriod gracePeriod;
+    private final EventWriter events;
+
+    /** @param changed called with each ClusterContent whose Secrets have changed */
+    KubernetesContentReferences(
+            KubernetesClient client,
+            InstantSource clock,
+            ClusterDirectory directory,
+            Cache<ClusterContent> contents,
+            Consumer<ResourceID> changed) {
+        this.client = client;
+        this.clock = clock;
+        this.contents = contents;
+        this.clusters = new RepositoryClusters(client, directory, changed);
+        this.deleted = new DeletedClusters(client);
+        this.gracePeriod = new StartupGracePeriod(clock, deleted::isGone);
+        this.events = new EventWriter(client);
+    }
+
+    @Override
+    public ClusterResolver.Lookup cluster(ClusterContent content) {
+        return clusters.of(ResourceID.fromResource(content), content.getSpec());
+    }
+
+    @Override
+    public boolean mayNotKnowCluster(ClusterContent content) {
+        return gracePeriod.mayNotKnow(cluster(content));
+    }
+
+    @Override
+    public boolean isClusterGone(ClusterContent content) {
+        return deleted.isGone(namespace(content), content.getSpec().clusterRef());
+    }
+
+    @Override
+    public boolean hasSibling(ClusterContent content, String name) {
+        return contents.get(new ResourceID(name, namespace(content)))
+                .filter(other ->
+                        other.getSpec().external() != null || other.getSpec().sharesClusterWith(content.getSpec()))
+                .isPresent();
+    }
+
+    @Override
+    public Optional<RestoreRule.Wait> restore(ClusterContent content) {
+        return RestoreRule.waitFor(
+                content.getSpec(),
+                client.resources(Restore.class)
+                        .inNamespace(namespace(content))
+                        .list()
+                        .getItems(),
+                client.resources(Migration.class)
+                        .inNamespace(namespace(content))
+                        .list()
+                        .getItems());
+    }
+
+    @Override
+    public Set<String> fileRoles(ClusterContent content) {
+        return Optional.ofNullable(content.getSpec().clusterRef())
+                .flatMap(cluster -> SecretData.text(
+                        Optional.ofNullable(client.secrets()
+                                .inNamespace(namespace(content))
+                                .withName(Names.fileRealm(cluster.name()))
+                                .get()),
+                        "roles.yml"))
+                .map(KubernetesContentReferences::roleNames)
+                .orElse(Set.of());
+    }
+
+    private static Set<String> roleNames(String file) {
+        try {
+            return YAML.readTree(file).propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet());
+        } catch (JsonProcessingException e) {
+            return Set.of(); // the reconciler of the cluster repairs the Secret
+        }
+    }
+
+    /** A namespace that is being deleted accepts no events, so the log has what is left, too. */
+    @Override
+    public void report(ClusterContent content, ContentReason reason, String message) {
+        if (reason == ContentReason.ContentLeft) {
+            LOG.warnf(
+                    "ClusterContent %s in %s is deleted: %s",
+                    content.getMetadata().getName(), namespace(content), message);
+        }
+        EventWriter.Type type =
+                reason == ContentReason.ContentChanged ? EventWriter.Type.Normal : EventWriter.Type.Warning;
+        events.write(content, type, reason, message, clock.instant());
+    }
+
+    private static String namespace(ClusterContent content) {
+        return content.getMetadata().getNamespace();
+    }
+
+    @Override
+    public void forget(ResourceID content) {
+        clusters.forget(content);
+    }
+
+    @Override
+    public void close() {
+        clusters.close();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.elasticsearch.content.StoredIndex;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the cluster has in the sections that a resource uses.
+ *
+ * @param objects by section and name; for settings, the persistent ones
+ * @param temporary the transient settings
+ * @param unavailable why the objects of a section cannot be listed
+ * @param fileRoles the roles in the files of the nodes
+ */
+record Observed(
+        Map<Section, Map<String, JsonNode>> objects,
+        Map<String, JsonNode> temporary,
+        Indices indices,
+        Map<Section, String> unavailable,
+        Set<String> fileRoles) {
+
+    /**
+     * The declared indices.
+     *
+     * @param aliases the definitions of their aliases, by index and alias
+     * @param aliasNames all indices that have a declared alias, with the names of their aliases
+     * @param tombstones the UUID of the last deleted index of each name; read only if an index may have to be created
+     */
+    record Indices(
+            Map<String, StoredIndex> existing,
+            Map<String, Map<String, JsonNode>> aliases,
+            Map<String, List<String>> aliasNames,
+            Map<String, String> tombstones) {
+        static final Indices NONE = new Indices(Map.of(), Map.of(), Map.of(), Map.of());
+    }
+
+    Map<String, JsonNode> in(Section section) {
+        return objects.getOrDefault(section, Map.of());
+    }
+
+    Optional<JsonNode> find(ObjectId id) {
+        return Optional.ofNullable(in(id.section()).get(id.name()));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.content.ContentReason;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** What an answer of Elasticsearch that refuses a change means. */
+final class RefusalRule {
+    /** Elasticsearch has no type of error for these. */
+    private static final Pattern OF_EXISTING_INDEX = Pattern.compile(
+            "non dynamic settings|not updateable|cannot be changed from|conflicts with existing mapper|can't merge"
+                    + "|Cannot update parameter|can't be updated");
+
+    private RefusalRule() {}
+
+    static Finding problem(Change change, String answer) {
+        boolean isOfIndex =
+                change.write() instanceof Change.SetIndexSettings || change.write() instanceof Change.PutMappings;
+        return isOfIndex && OF_EXISTING_INDEX.matcher(answer).find()
+                ? new Finding(change.id(), ContentReason.NeedsNewIndex, withoutAdvice(answer) + IndexRule.WAY_OUT)
+                : new Finding(change.id(), ContentReason.ObjectRefused, answer);
+    }
+
+    /** It advises to close the index. */
+    private static String withoutAdvice(String answer) {
+        return answer.replaceFirst(" unless the `reopen`.*", "");
+    }
+
+    /** Those of several settings that an answer names. */
+    static List<String> named(Collection<String> keys, String answer) {
+        return keys.stream()
+                .filter(key -> Pattern.compile("(?<![\\w.])" + Pattern.quote(key) + "(?![\\w]|\\.\\w)")
+                        .matcher(answer)
+                        .find())
+                .toList();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.shardwright.content;
+
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.HasCluster;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.kubernetes.status.Conditions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Nothing is written while indices are restored: an empty index would take the name of one of them. */
+final class RestoreRule {
+    private RestoreRule() {}
+
+    /**
+     * A reason to wait.
+     *
+     * @param onlyIndices whether the other objects can be applied. What waits for a user may wait for just these
+     */
+    record Wait(String message, boolean onlyIndices) {}
+
+    /** @param restores and migrations: those in the namespace of the resource */
+    static Optional<Wait> waitFor(HasCluster cluster, List<Restore> restores, List<Migration> migrations) {
+        return Stream.concat(
+                        restores.stream()
+                                .filter(restore -> !restore.hasFinished()
+                                        && !restore.getSpec().dryRun())
+                                .filter(restore -> target(restore)
+                                        .map(cluster.clusterName()::equals)
+                                        .orElse(true))
+                                .map(restore -> of(
+                                        "Restore " + restore.getMetadata().getName(),
+                                        target(restore).isEmpty() || Conditions.isTrue(restore, "Stalled"))),
+                        migrations.stream()
+                                .filter(migration -> migration.getStatus() == null
+                                        || migration.getStatus().finishedAt() == null)
+                                .filter(migration -> migration.getSpec().target() != null
+                                        && cluster.sharesClusterWith(
+                                                migration.getSpec().target()))
+                                .map(migration -> of(
+                                        "Migration " + migration.getMetadata().getName(),
+                                        Conditions.isTrue(migration, "Stalled"))))
+                .min(Comparator.comparing(Wait::onlyIndices).thenComparing(Wait::message));
+    }
+
+    /** Empty until the Restore has found its repository. It may then be for any cluster. */
+    private static Optional<String> target(Restore restore) {
+        return Optional.ofNullable(restore.getSpec().clusterRef())
+                .map(ClusterRef::name)
+                .or(() -> Optional.ofNullable(restore.getStatus()).map(RestoreStatus::cluster));
+    }
+
+    private static Wait of(String resource, boolean onlyIndices) {
+        return new Wait(resource + " has not finished, and may restore indices into this cluster", onlyIndices);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.shardwright.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentSpec;
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
+import dev.shardwright.fakes.FakeContent;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A ClusterContent and its cluster, in virtual time. */
+final class ContentWorld extends SimulatedResource<ClusterContent, ClusterContentStatus> implements ContentReferences {
+    /** One object of each section. The answers about the component template and the index differ from their bodies. */
+    static final String ALL = """
+            clusterSettings: {search.max_buckets: 20000, action: {auto_create_index: false}}
+            lifecyclePolicies: {hot: {policy: {phases: {hot: {actions: {rollover: {max_age: 1d}}}}}}}
+            ingestPipelines:
+              a-outer: {processors: [{pipeline: {name: z-inner}}]}
+              z-inner: {processors: []}
+            componentTemplates: {base: {template: {settings: {number_of_replicas: 1}, aliases: {all: {routing: 1}}}}}
+            indexTemplates: {logs: {index_patterns: ["logs-*"], composed_of: [base]}}
+            indices:
+              logs-000001:
+                settings: {refresh_interval: 5s}
+                mappings: {properties: {name: {type: text, index: true}}}
+                aliases: {logs: {is_write_index: true}}
+            roles: {reader: {indices: [{names: ["logs-*"], privileges: [read]}]}}
+            roleMappings: {readers: {enabled: true, roles: [reader], rules: {field: {groups: readers}}}}
+            """;
+
+    private static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
+            "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
+
+    final FakeElasticsearch cluster;
+    final FakeContent content;
+    final List<String> events = new ArrayList<>();
+    final List<Restore> restores = new ArrayList<>();
+    final List<Migration> migrations = new ArrayList<>();
+    final Set<String> fileRoles = new HashSet<>();
+    /** The names of the ClusterContents that exist. */
+    final Set<String> siblings;
+
+    boolean isClusterGone;
+    /** The writes to Elasticsearch, also those of records and those that were refused. */
+    int sent;
+
+    ContentWorld(String spec) {
+        this(spec, 1);
+    }
+
+    ContentWorld(String spec, long seed) {
+        this(new FakeElasticsearch(), spec, seed);
+    }
+
+    private ContentWorld(FakeElasticsearch cluster, String spec, long seed) {
+        this(cluster, new FakeContent(cluster.marks), new HashSet<>(), "first", spec, seed);
+    }
+
+    private ContentWorld(
+            FakeElasticsearch cluster, FakeContent content, Set<String> siblings, String name, String spec, long seed) {
+        super(
+                new SimulatedOperator(cluster.clock, seed),
+                Serialization.unmarshal(
+                        """
+                apiVersion: shardwright.dev/v1alpha1
+                kind: ClusterContent
+                metadata: {name: %s, namespace: ns, uid: uid, generation: 1, resourceVersion: "1", creationTimestamp: "%s"}
+                """.formatted(name, Timestamps.text(cluster.clock.instant())), ClusterContent.class));
+        this.cluster = cluster;
+        this.content = content;
+        this.siblings = siblings;
+        siblings.add(name);
+        resource.setSpec(spec(spec));
+    }
+
+    /** Another ClusterContent for the same cluster. */
+    ContentWorld sibling(String name, String spec) {
+        return new ContentWorld(cluster, content, siblings, name, spec, 2);
+    }
+
+    static ClusterContentSpec spec(String yaml) {
+        return Serialization.unmarshal("clusterRef: {name: es}\n" + yaml, ClusterContentSpec.class);
+    }
+
+    /** A user changes the spec. */
+    ContentWorld edit(String yaml) {
+        ClusterContent next = copy();
+        next.setSpec(spec(yaml));
+        next.getMetadata().setGeneration(next.getMetadata().getGeneration() + 1);
+        change(next);
+        return this;
+    }
+
+    /** Runs the workflow for five minutes, and returns the writes that the cluster has accepted, without records. */
+    List<String> settle() {
+        return runFor(Duration.ofMinutes(5));
+    }
+
+    List<String> runFor(Duration time) {
+        int before = content.writes.size();
+        end = instant().plus(time);
+        while (instant().isBefore(end)) {
+            if (operator.isAlive()) {
+                run(run -> new ContentWorkflow(run, this, clusters()));
+            } else {
+                clock.next(clock.now() + Duration.between(instant(), end).toMillis());
+            }
+        }
+        return List.copyOf(content.writes.subList(before, content.writes.size()));
+    }
+
+    /** A user deletes the resource. Returns how long its finalizer stays. */
+    Duration delete() {
+        Instant start = instant();
+        resource.getMetadata().setDeletionTimestamp(Timestamps.text(start));
+        end = start.plus(Duration.ofHours(1));
+        operator.finish(() -> run(run -> new ContentDeletion(run, this, clusters())));
+        siblings.remove(resource.getMetadata().getName());
+        return Duration.between(start, instant());
+    }
+
+    /** The resource is applied again, without its status. */
+    ContentWorld comeBack() {
+        putBack(PutBack.FromGit);
+        resource.getMetadata().setDeletionTimestamp(null);
+        siblings.add(resource.getMetadata().getName());
+        return this;
+    }
+
+    private TargetClusters clusters() {
+        DataApi data = operator.clientFor(cluster);
+        ContentApi api = counting(ContentApi.class, operator.clientFor(ContentApi.class, content, cluster), null);
+        DataApi connection = counting(DataApi.class, data, api);
+        return new TargetClusters(where -> connection);
+    }
+
+    private <T> T counting(Class<T> type, T client, ContentApi contentApi) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    sent += method.getName().matches("(put|create|delete)[A-Z].*") ? 1 : 0;
+                    return method.getName().equals("contentApi")
+                            ? contentApi
+                            : Proxy.getInvocationHandler(client).invoke(client, method, arguments);
+                }));
+    }
+
+    ClusterContentStatus status() {
+        return resource.getStatus();
+    }
+
+    /** The conditions, for example {@code Ready=False Stalled NameTaken: the message}. */
+    String state() {
+        List<Condition> all = status().conditions();
+        Condition ready = all.getFirst();
+        return "Ready=" + ready.getStatus()
+                + (all.size() > 1 ? " " + all.getLast().getType() : "") + " " + ready.getReason() + ": "
+                + ready.getMessage();
+    }
+
+    List<String> problems() {
+        return status().problems().stream()
+                .map(problem -> problem.reason() + " " + problem.object())
+                .toList();
+    }
+
+    List<String> warnings() {
+        return status().warnings().stream()
+                .map(warning -> warning.reason() + " " + warning.object())
+                .toList();
+    }
+
+    /** Asserts that ten minutes pass without a write to Elasticsearch or Kubernetes. */
+    void assertIdle() {
+        List<Integer> before = List.of(sent, written.size(), events.size());
+        assertThat(runFor(Duration.ofMinutes(10))).isEmpty();
+        assertThat(List.of(sent, written.size(), events.size()))
+                .as("requests, statuses, events: %s", state())
+                .isEqualTo(before);
+    }
+
+    @Override
+    public ClusterResolver.Lookup cluster(ClusterContent resource) {
+        assertThat(operator.requests).as("no hot loop").isLessThan(20_000);
+        return isClusterGone ? new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "no cluster") : FOUND;
+    }
+
+    @Override
+    public boolean mayNotKnowCluster(ClusterContent resource) {
+        return false;
+    }
+
+    @Override
+    public boolean isClusterGone(ClusterContent resource) {
+        return operator.kubernetes(() -> isClusterGone);
+    }
+
+    @Override
+    public boolean hasSibling(ClusterContent resource, String name) {
+        return siblings.contains(name);
+    }
+
+    @Override
+    public Optional<RestoreRule.Wait> restore(ClusterContent resource) {
+        return operator.kubernetes(() -> RestoreRule.waitFor(resource.getSpec(), restores, migrations));
+    }
+
+    @Override
+    public Set<String> fileRoles(ClusterContent resource) {
+        return operator.kubernetes(() -> Set.copyOf(fileRoles));
+    }
+
+    @Override
+    public void report(ClusterContent resource, ContentReason reason, String message) {
+        events.add(reason + " " + message);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.shardwright.elasticsearch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.ContentKind;
+import dev.shardwright.elasticsearch.content.StoredIndex;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HttpContentTest extends OneDataServerTest {
+    private static final ObjectNode BODY =
+            JsonNodeFactory.instance.objectNode().putNull("z").put("a", 9007199254740993L);
+    private static final Map<String, JsonNode> RESET = Map.of("a", NullNode.getInstance());
+    private static final List<String> NAMES = List.of("a");
+
+    private ContentApi content() {
+        return api.contentApi();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LifecyclePolicy   | PUT /_ilm/policy/a%2Fb%3Fc%20d?master_timeout=20s {"policy":BODY}              | {"acknowledged":true}
+            Pipeline          | PUT /_ingest/pipeline/a%2Fb%3Fc%20d?master_timeout=20s BODY                    | {"acknowledged":true}
+            ComponentTemplate | PUT /_component_template/a%2Fb%3Fc%20d?master_timeout=20s&create=true BODY     | {"acknowledged":true}
+            IndexTemplate     | PUT /_index_template/a%2Fb%3Fc%20d?master_timeout=20s&create=true BODY         | {"acknowledged":true}
+            Role              | POST /_security/role/a%2Fb%3Fc%20d BODY                                        | {"role":{"created":false}}
+            RoleMapping       | POST /_security/role_mapping/a%2Fb%3Fc%20d BODY                                | {"role_mapping":{"created":true}}
+            """)
+    void sendsTheBodyUnchangedAndTheNameEncoded(ContentKind kind, String request, String answer) {
+        server.answers(200, answer);
+        assertThat(acceptedValue(content().putObject(kind, "a/b?c d", BODY, true)))
+                .isNotNull();
+        assertThat(server.sent()).containsExactly(request.replace("BODY", "{\"z\":null,\"a\":9007199254740993}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "a*", "a,b", "_all", "", "..", "-a"})
+    void sendsNothingWithANameThatCouldSelectSeveralObjects(String name) {
+        Stream.of(
+                        content().deleteObject(ContentKind.IndexTemplate, name),
+                        content().putObject(ContentKind.Pipeline, name, BODY, false),
+                        content().putClusterSettings(Map.of(name, NullNode.getInstance())),
+                        content().createIndex(name, BODY),
+                        content().putIndexSettings(name, RESET),
+                        content().putMappings(name, BODY),
+                        content().putAlias(name, "a", BODY),
+                        content().putAlias("a", name, BODY))
+                .forEach(reply -> assertThat(failure(reply).message()).contains("was not sent"));
+        assertThat(server.sent()).isEmpty();
+    }
+
+    @Test
+    void theBodyOfAnAliasCannotNameOtherIndices() {
+        server.answers(200, "{\"acknowledged\":true}");
+        acceptedValue(content()
+                .putAlias(
+                        "a",
+                        "b",
+                        JsonNodeFactory.instance.objectNode().put("index", "*").put("routing", "1")));
+        assertThat(server.sent()).containsExactly("PUT /a/_alias/b?master_timeout=20s {\"routing\":\"1\"}");
+    }
+
+    @Test
+    void anObjectThatIsMissingCountsAsDeleted() {
+        server.answers(404, "{\"found\":false}");
+        assertThat(acceptedValue(content().deleteObject(ContentKind.Role, "a"))).isNotNull();
+    }
+
+    @Test
+    void aMissingLicenseIsARefusalAndAMissingPrivilegeIsNot() {
+        String error = "{\"error\":{\"type\":\"security_exception\",\"reason\":\"%s\"}}";
+        server.answers(
+                403, error.formatted("current license is non-compliant for [field and document level security]"));
+        assertThat(errorOf(content().putObject(ContentKind.Role, "a", BODY, true))
+                        .reason())
+                .contains("license");
+        server.answers(403, error.formatted("action is unauthorized for user"));
+        assertThat(failure(content().putObject(ContentKind.Role, "a", BODY, true))
+                        .problem())
+                .isEqualTo(FailureKind.FORBIDDEN);
+    }
+
+    @Test
+    void readsIndicesAndTheirDeletionsFromTheClusterState() {
+        server.answers(200, """
+                {"metadata":{"cluster_uuid":"u","indices":{
+                  "a":{"state":"close","settings":{"index.x":"1"},"mappings":{"_doc":{"dynamic":"false"}},"aliases":[]},
+                  "behind-an-alias":{"state":"open","settings":{},"aliases":["b"]}},
+                 "index-graveyard":{"tombstones":[
+                  {"index":{"index_name":"c","index_uuid":"first"}},{"index":{"index_name":"c","index_uuid":"last"}}]}}}""");
+        assertThat(acceptedValue(content().indices(List.of("a", "b"))))
+                .isEqualTo(Map.of(
+                        "a",
+                        new StoredIndex(
+                                false,
+                                Map.of("index.x", TextNode.valueOf("1")),
+                                JsonNodeFactory.instance.objectNode().put("dynamic", "false"))));
+        assertThat(acceptedValue(content().indicesWith(List.of("b")))).containsEntry("behind-an-alias", List.of("b"));
+        assertThat(acceptedValue(content().deletedIndices())).isEqualTo(Map.of("c", "last"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "{}",
+                "[]",
+                "null",
+                "<html>",
+                "{\"metadata\":{",
+                "{\"metadata\":{}}",
+                "{\"acknowledged\":false,\"persistent\":{}}"
+            })
+    void anIncompleteAnswerIsNeverAnEmptyClusterOrASuccess(String answer) {
+        server.answers(200, answer);
+        Stream.<Reply<?>>of(
+                        content().objects(ContentKind.IndexTemplate),
+                        content().clusterSettings(),
+                        content().indices(NAMES),
+                        content().indicesWith(NAMES),
+                        content().deletedIndices(),
+                        content().putObject(ContentKind.Role, "a", BODY, true),
+                        content().putObject(ContentKind.Pipeline, "a", BODY, true),
+                        content().deleteObject(ContentKind.Pipeline, "a"),
+                        content().putClusterSettings(RESET),
+                        content().createIndex("a", BODY),
+                        content().putIndexSettings("a", RESET),
+                        content().putMappings("a", BODY),
+                        content().putAlias("a", "b", BODY))
+                .forEach(reply -> assertThat(failure(reply).problem()).isEqualTo(FailureKind.MALFORMED));
+    }
+
+    @Test
+    void partsOfTheWrongTypeAreNotUsed() {
+        server.answers(200, "{\"a\":1}");
+        assertThat(failure(content().objects(ContentKind.Role)).problem()).isEqualTo(FailureKind.MALFORMED);
+        assertThat(failure(content().aliasesOf(NAMES)).problem()).isEqualTo(FailureKind.MALFORMED);
+        server.answers(
+                200,
+                "{\"metadata\":{\"cluster_uuid\":\"u\",\"indices\":{\"a\":{\"state\":\"frozen\",\"settings\":{}}}}}");
+        assertThat(failure(content().indices(NAMES)).problem()).isEqualTo(FailureKind.MALFORMED);
+    }
+}

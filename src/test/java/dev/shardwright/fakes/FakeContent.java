@@ -1,0 +1,355 @@
+package dev.shardwright.fakes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.ContentKind;
+import dev.shardwright.elasticsearch.content.StoredIndex;
+import dev.shardwright.elasticsearch.content.StoredSettings;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The settings, templates, pipelines, policies, roles and index definitions of a cluster. Like Elasticsearch, it stores
+ * bodies in another form than it gets them, and refuses with the same words. It refuses each body that contains {@code nope}.
+ */
+public final class FakeContent implements ContentApi {
+    public final Map<ContentKind, Map<String, JsonNode>> objects = new EnumMap<>(ContentKind.class);
+    public final Map<String, JsonNode> persistent = new TreeMap<>();
+    public final Map<String, JsonNode> temporary = new TreeMap<>();
+    public final Map<String, Index> indices = new TreeMap<>();
+    public final Set<ContentKind> notOffered = EnumSet.noneOf(ContentKind.class);
+    /** Each write that was accepted, for example {@code put IndexTemplate logs}. */
+    public final List<String> writes = new CopyOnWriteArrayList<>();
+
+    private final Map<String, String> tombstones = new TreeMap<>();
+    private final Map<String, String> marks;
+    private int deletions;
+
+    /** An index without its documents. */
+    public static final class Index {
+        public final Map<String, JsonNode> settings = new TreeMap<>();
+        public final Map<String, JsonNode> aliases = new TreeMap<>();
+        public final ObjectNode mappings = JsonNodeFactory.instance.objectNode();
+        public boolean isOpen = true;
+
+        public void set(String key, String value) {
+            settings.put(key, TextNode.valueOf(value));
+        }
+    }
+
+    /** @param marks the operator's marks in the same cluster, which are component templates, too */
+    public FakeContent(Map<String, String> marks) {
+        this.marks = marks;
+        Stream.of(ContentKind.values()).forEach(kind -> objects.put(kind, new TreeMap<>()));
+        of(ContentKind.Role).put("viewer", json("{metadata: {_reserved: true}}"));
+    }
+
+    public static ObjectNode json(String yaml) {
+        return Serialization.unmarshal("---\n" + yaml, ObjectNode.class);
+    }
+
+    public Map<String, JsonNode> of(ContentKind kind) {
+        return objects.get(kind);
+    }
+
+    /** Somebody else deletes an index. */
+    public void deleteIndex(String name) {
+        if (indices.remove(name) != null) {
+            tombstones.put(name, "uuid-" + ++deletions);
+        }
+    }
+
+    /** An alias with a write index stays on the earlier index, and any other one leaves it. */
+    public void rollOver(String alias, String from, String to) {
+        ObjectNode definition = (ObjectNode) indices.get(from).aliases.remove(alias);
+        indices.computeIfAbsent(to, name -> new Index()).aliases.put(alias, definition);
+        if (definition.has("is_write_index")) {
+            indices.get(from).aliases.put(alias, definition.deepCopy().put("is_write_index", false));
+        }
+    }
+
+    @Override
+    public Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind) {
+        Map<String, JsonNode> copies = new TreeMap<>();
+        of(kind).forEach((name, body) -> copies.put(name, body.deepCopy()));
+        return accepted(notOffered.contains(kind) ? Optional.empty() : Optional.of(copies));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putObject(ContentKind kind, String name, ObjectNode body, boolean isNew) {
+        if (body.toString().contains("nope")) {
+            return Reply.answer(new Outcome.Refused<>(new ErrorResponse(
+                    400,
+                    "parse_exception",
+                    "[" + name + "] is invalid",
+                    List.of("parse_exception: unknown key [nope]"),
+                    List.of())));
+        }
+        if (kind == ContentKind.IndexTemplate) {
+            if (body.path("composed_of").valueStream().anyMatch(part -> !of(ContentKind.ComponentTemplate)
+                    .containsKey(part.asText()))) {
+                return refused("index template [" + name + "] specifies component templates that do not exist");
+            }
+            if (of(kind).entrySet().stream()
+                    .anyMatch(other -> !other.getKey().equals(name)
+                            && other.getValue().path("index_patterns").equals(body.path("index_patterns")))) {
+                return refused(
+                        "index template [" + name + "] has index patterns matching patterns from existing templates");
+            }
+            if (isNew && of(kind).containsKey(name)) {
+                return refused("index template [" + name + "] already exists");
+            }
+        }
+        of(kind).put(name, stored(kind, body.deepCopy()));
+        return done("put " + kind + " " + name);
+    }
+
+    private static ObjectNode stored(ContentKind kind, ObjectNode body) {
+        if (body.at("/template/settings") instanceof ObjectNode settings) {
+            Map<String, JsonNode> flat = indexSettings(settings);
+            settings.removeAll().setAll(flat);
+        }
+        body.at("/template/aliases").forEach(FakeContent::storeAlias);
+        switch (kind) {
+            case IndexTemplate -> body.withArray("composed_of");
+            case LifecyclePolicy ->
+                body.path("phases")
+                        .forEach(phase -> ((ObjectNode) phase).putIfAbsent("min_age", TextNode.valueOf("0ms")));
+            case Role -> {
+                Stream.of("cluster", "indices", "applications", "run_as").forEach(body::withArray);
+                body.path("indices").forEach(indices -> ((ObjectNode) indices).put("allow_restricted_indices", false));
+                body.putObject("transient_metadata").put("enabled", true);
+            }
+            default -> {}
+        }
+        return body;
+    }
+
+    private static JsonNode storeAlias(JsonNode alias) {
+        Optional.ofNullable(((ObjectNode) alias).remove("routing")).ifPresent(routing -> ((ObjectNode) alias)
+                .put("index_routing", routing.asText())
+                .put("search_routing", routing.asText()));
+        return alias;
+    }
+
+    @Override
+    public Reply<Outcome<Done>> deleteObject(ContentKind kind, String name) {
+        if (kind == ContentKind.ComponentTemplate) {
+            if (name.startsWith("shardwright-")) {
+                marks.remove(name.substring("shardwright-".length()));
+                return accepted(new Done());
+            }
+            if (of(ContentKind.IndexTemplate).values().stream()
+                    .flatMap(template -> template.path("composed_of").valueStream())
+                    .anyMatch(part -> part.asText().equals(name))) {
+                return refused("component templates [" + name + "] cannot be removed as they are still in use");
+            }
+        }
+        of(kind).remove(name);
+        return done("delete " + kind + " " + name);
+    }
+
+    @Override
+    public Reply<Outcome<StoredSettings>> clusterSettings() {
+        Map<String, JsonNode> shown = new TreeMap<>(persistent);
+        shown.keySet().removeIf(key -> key.startsWith("xpack.notification."));
+        return accepted(new StoredSettings(shown, Map.copyOf(temporary)));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putClusterSettings(Map<String, JsonNode> settings) {
+        for (String key : settings.keySet()) {
+            if (key.contains("nope")) {
+                return refused("persistent setting [" + key + "], not recognized");
+            }
+            if (settings.get(key).asText().equals("nope")) {
+                return refused("No enum constant NOPE");
+            }
+        }
+        if (settings.keySet().stream()
+                        .filter(key -> key.contains(".watermark."))
+                        .count()
+                == 1) {
+            return refused("all watermarks must be percentages, or all must be bytes");
+        }
+        set(persistent, settings);
+        return done("settings " + settings);
+    }
+
+    private static void set(Map<String, JsonNode> stored, Map<String, JsonNode> settings) {
+        settings.forEach((key, value) -> stored.compute(key, (same, before) -> value.isNull() ? null : text(value)));
+    }
+
+    private static JsonNode text(JsonNode value) {
+        return value.isArray()
+                ? JsonNodeFactory.instance
+                        .arrayNode()
+                        .addAll(value.valueStream().map(FakeContent::text).toList())
+                : TextNode.valueOf(value.asText());
+    }
+
+    private static Map<String, JsonNode> indexSettings(JsonNode nested) {
+        Map<String, JsonNode> flat = new TreeMap<>();
+        flatten("", nested, flat);
+        return flat;
+    }
+
+    private static void flatten(String prefix, JsonNode nested, Map<String, JsonNode> flat) {
+        for (Map.Entry<String, JsonNode> setting : nested.properties()) {
+            String key = prefix + setting.getKey();
+            if (setting.getValue().isObject()) {
+                flatten(key + ".", setting.getValue(), flat);
+            } else {
+                flat.put(key.startsWith("index.") ? key : "index." + key, text(setting.getValue()));
+            }
+        }
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, StoredIndex>>> indices(List<String> names) {
+        return named(
+                names::contains,
+                index -> new StoredIndex(index.isOpen, Map.copyOf(index.settings), index.mappings.deepCopy()));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, Map<String, JsonNode>>>> aliasesOf(List<String> names) {
+        return indices.keySet().containsAll(names)
+                ? named(names::contains, index -> Map.copyOf(index.aliases))
+                : refused("no such index");
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, List<String>>>> indicesWith(List<String> aliases) {
+        return named(
+                name -> !Collections.disjoint(indices.get(name).aliases.keySet(), aliases),
+                index -> List.copyOf(index.aliases.keySet()));
+    }
+
+    private <T> Reply<Outcome<Map<String, T>>> named(Predicate<String> wanted, Function<Index, T> part) {
+        return accepted(indices.keySet().stream()
+                .filter(wanted)
+                .collect(Collectors.toMap(name -> name, name -> part.apply(indices.get(name)))));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, String>>> deletedIndices() {
+        return accepted(Map.copyOf(tombstones));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> createIndex(String name, ObjectNode body) {
+        if (indices.containsKey(name) || body.toString().contains("nope")) {
+            return refused(indices.containsKey(name) ? "index [" + name + "] already exists" : "unknown key [nope]");
+        }
+        if (body.path("aliases")
+                .propertyStream()
+                .anyMatch(alias -> isSecondWriteIndex(name, alias.getKey(), alias.getValue()))) {
+            return refused("alias has more than one write index");
+        }
+        Index index = new Index();
+        index.set("index.number_of_shards", "1");
+        index.settings.putAll(indexSettings(body.path("settings")));
+        merge(index.mappings, body.path("mappings"));
+        body.path("aliases")
+                .properties()
+                .forEach(alias -> index.aliases.put(
+                        alias.getKey(), storeAlias(alias.getValue().deepCopy())));
+        indices.put(name, index);
+        return done("create " + name);
+    }
+
+    private boolean isSecondWriteIndex(String index, String alias, JsonNode body) {
+        return body.path("is_write_index").asBoolean()
+                && indices.entrySet().stream()
+                        .filter(other -> !other.getKey().equals(index))
+                        .flatMap(other ->
+                                Stream.ofNullable(other.getValue().aliases.get(alias)))
+                        .anyMatch(other -> other.path("is_write_index").asBoolean());
+    }
+
+    /** A parameter that has its default is not stored. */
+    private static void merge(ObjectNode stored, JsonNode mappings) {
+        for (Map.Entry<String, JsonNode> part : mappings.properties()) {
+            if (part.getKey().equals("properties")) {
+                part.getValue()
+                        .properties()
+                        .forEach(field -> merge(
+                                stored.withObjectProperty("properties").withObjectProperty(field.getKey()),
+                                field.getValue()));
+            } else if (!part.getKey().equals("index") || !part.getValue().asBoolean()) {
+                stored.set(part.getKey(), part.getValue().deepCopy());
+            }
+        }
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putIndexSettings(String index, Map<String, JsonNode> settings) {
+        if (settings.containsKey("index.codec")) {
+            return refused("Can't update non dynamic settings [[index.codec]] for open indices [[" + index
+                    + "]] unless the `reopen` query parameter is set to true. Alternatively, close the indices");
+        }
+        return change(index, found -> set(found.settings, settings), "settings of " + index + " " + settings);
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putMappings(String index, ObjectNode mappings) {
+        if (indices.containsKey(index)
+                && !indices.get(index).mappings.findValues("analyzer").equals(mappings.findValues("analyzer"))) {
+            return refused("Mapper for [name] conflicts with existing mapper: Cannot update parameter [analyzer]");
+        }
+        return change(index, found -> merge(found.mappings, mappings), "mappings of " + index);
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putAlias(String index, String alias, ObjectNode body) {
+        return isSecondWriteIndex(index, alias, body)
+                ? refused("alias [" + alias + "] has more than one write index")
+                : change(
+                        index,
+                        found -> found.aliases.put(alias, storeAlias(body.deepCopy())),
+                        "alias " + alias + " of " + index);
+    }
+
+    private Reply<Outcome<Done>> change(String index, Consumer<Index> change, String what) {
+        if (!indices.containsKey(index)) {
+            return refused("no such index [" + index + "]");
+        }
+        change.accept(indices.get(index));
+        return done(what);
+    }
+
+    private Reply<Outcome<Done>> done(String write) {
+        writes.add(write);
+        return accepted(new Done());
+    }
+
+    private static <T> Reply<Outcome<T>> accepted(T value) {
+        return Reply.answer(new Outcome.Accepted<>(value));
+    }
+
+    private static <T> Reply<Outcome<T>> refused(String reason) {
+        return Reply.answer(new Outcome.Refused<>(
+                new ErrorResponse(400, "illegal_argument_exception", reason, List.of(), List.of())));
+    }
+}
