@@ -14,7 +14,11 @@ public final class MapResponse extends ActionResponse implements ToXContentObjec
     private final Object values;
 
     MapResponse(String name, Object value) {
-        this.values = new LinkedHashMap<>(Map.of(name, value));
+        this(Map.of(name, value));
+    }
+
+    MapResponse(Map<String, Object> values) {
+        this.values = new LinkedHashMap<>(values);
     }
 
     MapResponse(StreamInput in) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.standard.StandardTokenizer;
 import org.elasticsearch.Version;
+import org.elasticsearch.common.settings.Setting;
 import org.elasticsearch.common.settings.Settings;
 import org.elasticsearch.index.analysis.TokenFilterFactory;
 import org.elasticsearch.index.analysis.TokenizerFactory;
@@ -24,7 +25,7 @@ import org.elasticsearch.plugins.MapperPlugin;
 import org.elasticsearch.plugins.SystemIndexPlugin;
 import org.elasticsearch.rest.RestHandler;
 
-/** Registers what the official image has in the modules for node shutdown, data streams, geoip and analysis. */
+/** Registers what the official image has in the modules for node shutdown, data streams, ILM, geoip and analysis. */
 @SuppressWarnings({"rawtypes", "unchecked"})
 public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlugin, AnalysisPlugin, MapperPlugin {
     /** The types are raw, because ActionHandler has type parameters in some versions only. */
@@ -38,6 +39,9 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
                 new ActionHandler(DataStreams.GET, DataStreams.Get.class),
                 new ActionHandler(DataStreams.MODIFY, DataStreams.Modify.class),
                 new ActionHandler(DataStreams.DELETE, DataStreams.Delete.class),
+                new ActionHandler(Policies.PUT, Policies.Put.class),
+                new ActionHandler(Policies.GET, Policies.Get.class),
+                new ActionHandler(Policies.DELETE, Policies.Delete.class),
                 new ActionHandler(GeoipIndex.FILL, GeoipIndex.class));
     }
 
@@ -50,12 +54,20 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
                 new MapRoute(DataStreams.CREATE, PUT, "/_data_stream/{name}"),
                 new MapRoute(DataStreams.GET, GET, "/_data_stream/{name}", "/_data_stream"),
                 new MapRoute(DataStreams.DELETE, DELETE, "/_data_stream/{name}"),
+                new MapRoute(Policies.PUT, PUT, "/_ilm/policy/{name}"),
+                new MapRoute(Policies.GET, GET, "/_ilm/policy/{name}", "/_ilm/policy"),
+                new MapRoute(Policies.DELETE, DELETE, "/_ilm/policy/{name}"),
                 new MapRoute(GeoipIndex.FILL, PUT, "/_test/geoip")));
         // The server of 7.17 has this route itself.
         if (Version.CURRENT.major >= 8) {
             routes.add(new MapRoute(DataStreams.MODIFY, POST, "/_data_stream/_modify"));
         }
         return routes;
+    }
+
+    @Override
+    public List<Setting<?>> getSettings() {
+        return List.of(Policies.STORE);
     }
 
     /** The server of 7.17 accepts no template for a data stream without this mapper. Later versions register it. */

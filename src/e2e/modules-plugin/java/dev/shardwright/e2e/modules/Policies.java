@@ -1,0 +1,199 @@
+package dev.shardwright.e2e.modules;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.elasticsearch.ResourceNotFoundException;
+import org.elasticsearch.action.ActionListener;
+import org.elasticsearch.action.ActionType;
+import org.elasticsearch.cluster.ClusterState;
+import org.elasticsearch.cluster.block.ClusterBlockException;
+import org.elasticsearch.cluster.block.ClusterBlockLevel;
+import org.elasticsearch.cluster.metadata.IndexMetadata;
+import org.elasticsearch.cluster.metadata.Metadata;
+import org.elasticsearch.common.Strings;
+import org.elasticsearch.common.settings.Setting;
+import org.elasticsearch.common.settings.Setting.Property;
+import org.elasticsearch.common.settings.Settings;
+import org.elasticsearch.common.xcontent.XContentHelper;
+import org.elasticsearch.injection.guice.Inject;
+import org.elasticsearch.xcontent.json.JsonXContent;
+
+/**
+ * Stores ILM policies, and never runs them. The actions do not have the official names: modules of the server would call
+ * those with their own classes of requests.
+ */
+@SuppressWarnings("unchecked")
+public final class Policies {
+    static final ActionType<MapResponse> PUT = MapAction.type("cluster:admin/ilm/policy/put");
+    static final ActionType<MapResponse> GET = MapAction.type("cluster:admin/ilm/policy/get");
+    static final ActionType<MapResponse> DELETE = MapAction.type("cluster:admin/ilm/policy/delete");
+
+    /** All policies as JSON. A filtered setting is in the cluster state, and not in the answer about settings. */
+    static final Setting<String> STORE =
+            Setting.simpleString("shardwright_test.policies", Property.NodeScope, Property.Dynamic, Property.Filtered);
+
+    private static final Set<String> PHASES = Set.of("hot", "warm", "cold", "frozen", "delete");
+
+    private Policies() {}
+
+    private static Map<String, Object> stored(ClusterState state) {
+        String json = state.metadata().persistentSettings().get(STORE.getKey(), "{}");
+        return new TreeMap<>(XContentHelper.convertToMap(JsonXContent.jsonXContent, json, true));
+    }
+
+    private static ClusterState with(ClusterState state, Map<String, Object> policies) {
+        try {
+            Settings settings = Settings.builder()
+                    .put(state.metadata().persistentSettings())
+                    .put(
+                            STORE.getKey(),
+                            Strings.toString(JsonXContent.contentBuilder().map(policies)))
+                    .build();
+            return ClusterState.builder(state)
+                    .metadata(Metadata.builder(state.metadata()).persistentSettings(settings))
+                    .build();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ResourceNotFoundException missing(String name) {
+        return new ResourceNotFoundException("Lifecycle policy not found: {}", name);
+    }
+
+    private static Map<String, Object> object(Object value, String field) {
+        if (value instanceof Map<?, ?> map) {
+            return new LinkedHashMap<>((Map<String, Object>) map);
+        }
+        throw new IllegalArgumentException("Required [" + field + "]");
+    }
+
+    /** Creates or replaces a policy. Each request raises its version, so tests see a write that was not needed. */
+    public static final class Put extends MapAction {
+        @Inject
+        public Put(Services node) {
+            super(PUT, node);
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            String name = request.required("name");
+            if (name.contains(",") || name.contains(" ") || name.startsWith("_")) {
+                throw new IllegalArgumentException("invalid policy name [" + name + "]");
+            }
+            Map<String, Object> policy = withDefaults(object(request.get("policy"), "policy"));
+            update(
+                    current -> {
+                        Map<String, Object> all = stored(current);
+                        int version = all.containsKey(name)
+                                ? (Integer) object(all.get(name), name).get("version")
+                                : 0;
+                        all.put(
+                                name,
+                                Map.of(
+                                        "version",
+                                        version + 1,
+                                        "modified_date",
+                                        Instant.now().toString(),
+                                        "policy",
+                                        policy));
+                        return with(current, all);
+                    },
+                    answer,
+                    () -> answer.onResponse(MapResponse.acknowledged()));
+        }
+
+        private static Map<String, Object> withDefaults(Map<String, Object> policy) {
+            for (String field : policy.keySet()) {
+                if (!Set.of("phases", "_meta", "deprecated").contains(field)) {
+                    throw new IllegalArgumentException("[lifecycle_policy] unknown field [" + field + "]");
+                }
+            }
+            Map<String, Object> phases = object(policy.get("phases"), "phases");
+            phases.replaceAll(Put::phase);
+            policy.put("phases", phases);
+            return policy;
+        }
+
+        private static Object phase(String name, Object given) {
+            if (!PHASES.contains(name)) {
+                throw new IllegalArgumentException("Timeseries lifecycle does not support phase [" + name + "]");
+            }
+            Map<String, Object> phase = object(given, name);
+            Map<String, Object> actions = object(phase.get("actions"), "actions");
+            actions.computeIfPresent("delete", (action, options) -> {
+                Map<String, Object> all = object(options, action);
+                all.putIfAbsent("delete_searchable_snapshot", true);
+                return all;
+            });
+            phase.putIfAbsent("min_age", "0ms");
+            phase.put("actions", actions);
+            return phase;
+        }
+    }
+
+    /** Deletes a policy that no index uses. */
+    public static final class Delete extends MapAction {
+        @Inject
+        public Delete(Services node) {
+            super(DELETE, node);
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            String name = request.required("name");
+            update(
+                    current -> {
+                        List<String> users = new ArrayList<>();
+                        for (IndexMetadata index : StreamMetadata.indices(current)) {
+                            if (name.equals(index.getSettings().get("index.lifecycle.name"))) {
+                                users.add(index.getIndex().getName());
+                            }
+                        }
+                        if (!users.isEmpty()) {
+                            throw new IllegalArgumentException("Cannot delete policy [" + name
+                                    + "]. It is in use by one or more indices: " + users);
+                        }
+                        Map<String, Object> all = stored(current);
+                        if (all.remove(name) == null) {
+                            throw missing(name);
+                        }
+                        return with(current, all);
+                    },
+                    answer,
+                    () -> answer.onResponse(MapResponse.acknowledged()));
+        }
+    }
+
+    /** Lists all policies, or one. */
+    public static final class Get extends MapAction {
+        @Inject
+        public Get(Services node) {
+            super(GET, node);
+        }
+
+        @Override
+        protected ClusterBlockException checkBlock(MapRequest request, ClusterState state) {
+            return state.blocks().globalBlockedException(ClusterBlockLevel.METADATA_READ);
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            Map<String, Object> all = stored(state);
+            request.text("name").ifPresent(name -> {
+                if (!all.containsKey(name)) {
+                    throw missing(name);
+                }
+                all.keySet().retainAll(Set.of(name));
+            });
+            answer.onResponse(new MapResponse(all));
+        }
+    }
+}
