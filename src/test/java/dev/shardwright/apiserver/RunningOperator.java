@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
@@ -12,6 +13,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.ElasticClusterReconciler;
 import dev.shardwright.connection.ConnectionPool;
+import dev.shardwright.content.ClusterContentReconciler;
 import dev.shardwright.kibana.KibanaReconciler;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.lifecycle.IndexLifecycleReconciler;
@@ -70,6 +72,7 @@ final class RunningOperator implements AutoCloseable {
     private final MigrationReconciler migrations;
     private final KibanaReconciler kibanas;
     private final IndexLifecycleReconciler lifecycles;
+    private final ClusterContentReconciler contents;
     private final Operator operator;
 
     /**
@@ -97,6 +100,7 @@ final class RunningOperator implements AutoCloseable {
         migrations = new MigrationReconciler(client, clock, clusters, connections);
         kibanas = new KibanaReconciler(client, clock, clusters, SETTINGS);
         lifecycles = new IndexLifecycleReconciler(client, clock, clusters, connections);
+        contents = new ClusterContentReconciler(client, clock, clusters, connections);
         operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
                 .withInformerStoppedHandler(this::informerStopped)
@@ -135,6 +139,7 @@ final class RunningOperator implements AutoCloseable {
         register(Migration.class, migrations);
         register(Kibana.class, kibanas);
         register(IndexLifecycle.class, lifecycles);
+        register(ClusterContent.class, contents);
         operator.start();
     }
 
@@ -255,6 +260,7 @@ final class RunningOperator implements AutoCloseable {
         migrations.close();
         kibanas.close();
         lifecycles.close();
+        contents.close();
         connections.close();
         client.close();
     }

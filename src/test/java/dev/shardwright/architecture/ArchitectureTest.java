@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 class ArchitectureTest {
     /** Workflows have no separate package for their decisions, so these classes are matched by name. */
     private static final String DECISIONS_OF_WORKFLOWS =
-            "dev[.]shardwright[.](snapshot|lifecycle)[.].*(Plan|Rule|Report|PreflightCheck)([$].*)?";
+            "dev[.]shardwright[.](snapshot|lifecycle|content)[.].*(Plan|Rule|Report|PreflightCheck)([$].*)?";
 
     /** They use both kibana.plan and kibana.resources, so they can be in neither. */
     private static final String DECISIONS_OF_KIBANA =
@@ -134,6 +134,8 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.kibana..")
             .layer("lifecycle")
             .definedBy("dev.shardwright.lifecycle..")
+            .layer("content")
+            .definedBy("dev.shardwright.content..")
             .layer("snapshot")
             .definedBy("dev.shardwright.snapshot..")
             .layer("workflow reconcilers")
@@ -162,10 +164,12 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("lifecycle")
             .mayOnlyBeAccessedByLayers("operator")
+            .whereLayer("content")
+            .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("snapshot")
-            .mayOnlyBeAccessedByLayers("operator", "lifecycle")
+            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "content")
             .whereLayer("workflow reconcilers")
-            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "snapshot")
+            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "content", "snapshot")
             .whereLayer("connection")
             .mayOnlyAccessLayers("cluster", "workflow", "elasticsearch", "kubernetes", "api")
             .whereLayer("cluster")
@@ -246,6 +250,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.shardwright.snapshot..",
                     "dev.shardwright.lifecycle..",
+                    "dev.shardwright.content..",
                     "dev.shardwright.connection..",
                     "dev.shardwright.workflow..")
             .should()

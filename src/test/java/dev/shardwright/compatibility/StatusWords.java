@@ -2,6 +2,7 @@ package dev.shardwright.compatibility;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -33,6 +34,7 @@ final class StatusWords {
             names.add("conditions Migration", constant("snapshot.migration.MigrationReport", name));
         }
         names.add("conditions IndexLifecycle", constant("lifecycle.LifecycleReport", "READY"));
+        names.add("conditions ClusterContent", constant("content.ContentReport", "READY"));
 
         for (ConditionType type : ConditionType.values()) {
             Stream.of(ConditionReason.values())
@@ -46,6 +48,7 @@ final class StatusWords {
         }
         names.add("reasons Kibana", of(KibanaReason.values()));
         names.add("reasons IndexLifecycle", of(LifecycleReason.values()));
+        names.add("reasons ClusterContent", of(ContentReason.values()));
         names.add("status.autoscaling[].reason", of(ScaleReason.values()));
         names.add("status.plan[].blockedBy", of(NodeRule.values()));
         names.add("status.plan[].state", of(NodeCondition.State.values()));

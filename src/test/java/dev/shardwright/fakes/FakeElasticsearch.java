@@ -11,6 +11,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.IndexShards;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.content.ContentApi;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.definition.DefinitionApi;
 import dev.shardwright.elasticsearch.index.Document;
@@ -140,6 +141,11 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public DefinitionApi definitionApi() {
         throw new UnsupportedOperationException("tests of Migrations add definitions with FakeDefinitions");
+    }
+
+    @Override
+    public ContentApi contentApi() {
+        throw new UnsupportedOperationException("tests of ClusterContents add content with FakeContent");
     }
 
     @Override

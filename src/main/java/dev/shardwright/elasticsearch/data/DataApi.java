@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.data;
 
+import dev.shardwright.elasticsearch.content.ContentApi;
 import dev.shardwright.elasticsearch.definition.DefinitionApi;
 import dev.shardwright.elasticsearch.index.IndexApi;
 import dev.shardwright.elasticsearch.index.LifecycleApi;
@@ -11,6 +12,9 @@ public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi {
 
     /** The requests about pipelines, templates and policies, on the same connection. */
     DefinitionApi definitionApi();
+
+    /** The requests of a ClusterContent, on the same connection. */
+    ContentApi contentApi();
 
     /** A client that keeps its connections open between requests. */
     interface Connection extends DataApi, AutoCloseable {

@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch.data;
 
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.HttpContent;
 import dev.shardwright.elasticsearch.definition.DefinitionApi;
 import dev.shardwright.elasticsearch.definition.HttpDefinitions;
 import dev.shardwright.elasticsearch.http.ClusterClient;
@@ -41,5 +43,10 @@ public final class HttpData implements DataApi.Connection, HttpIndices, HttpLife
     @Override
     public DefinitionApi definitionApi() {
         return new HttpDefinitions(client);
+    }
+
+    @Override
+    public ContentApi contentApi() {
+        return new HttpContent(client);
     }
 }
