@@ -68,10 +68,10 @@ final class ContentJson {
         }
     }
 
-    record AliasNames(Metadata metadata) {
-        record Metadata(String clusterUuid, Optional<Map<String, Index>> indices) {}
+    record AliasNames(WithAliases metadata) {
+        record WithAliases(String clusterUuid, Optional<Map<String, Named>> indices) {}
 
-        record Index(List<String> aliases) {}
+        record Named(List<String> aliases) {}
 
         List<Map.Entry<String, List<String>>> byIndex() {
             return metadata.indices.orElse(Map.of()).entrySet().stream()
@@ -88,16 +88,16 @@ final class ContentJson {
         }
     }
 
-    record Deletions(Metadata metadata) {
-        record Metadata(
+    record Deletions(WithGraveyard metadata) {
+        record WithGraveyard(
                 String clusterUuid,
                 @JsonProperty("index-graveyard") Optional<Graveyard> graveyard) {}
 
         record Graveyard(List<Tombstone> tombstones) {}
 
-        record Tombstone(Index index) {}
+        record Tombstone(Deleted index) {}
 
-        record Index(String indexName, String indexUuid) {}
+        record Deleted(String indexName, String indexUuid) {}
 
         /** The oldest tombstone comes first. */
         Map<String, String> lastByName() {
