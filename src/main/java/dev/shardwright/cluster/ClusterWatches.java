@@ -21,7 +21,9 @@ import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.upgrade.UpgradeFactsReader;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.cache.Children;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -90,6 +92,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
         certificates.forget(id);
         upgrades.forget(id);
         directory.forget(id);
+        directory.realms().forget(id);
     }
 
     private void followElasticsearch(ElasticCluster cluster, ReconcileResult result, PollMode mode) {
@@ -108,8 +111,21 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
                             target));
+            directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target, mode);
         }
+    }
+
+    private Realms.Realm realm(ElasticCluster cluster, ReconcileResult result, Target target) {
+        String name = cluster.getMetadata().getName();
+        return new Realms.Realm(
+                cluster.getMetadata().getUid(),
+                target,
+                result.seen().pods().size() > target.endpoints().size(),
+                SecretData.text(children.own(Secret.class, cluster, Names.fileRealm(name)), "roles.yml")
+                        .orElse(""),
+                children.own(Secret.class, cluster, UserNames.accounts(name))
+                        .map(accounts -> accounts.getMetadata().getResourceVersion()));
     }
 
     /** The addresses and credentials for requests to a cluster. */

@@ -1,0 +1,50 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.elasticsearch.target.Target;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** What the controller of ElasticUsers needs to know about running clusters. Each reconcile of a cluster updates it. */
+public final class Realms {
+    private final Map<ResourceID, Realm> realms = new ConcurrentHashMap<>();
+    private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
+
+    /**
+     * The file realm of a cluster, and the nodes that load it.
+     *
+     * @param uid the UID of the ElasticCluster
+     * @param target the addresses of the nodes that get requests
+     * @param hasOtherNodes whether there are more nodes, which start or are not ready
+     * @param roles the stored roles.yml
+     * @param accountsVersion the resourceVersion of the Secret with the accounts; empty if there is none
+     */
+    public record Realm(
+            String uid, Target target, boolean hasOtherNodes, String roles, Optional<String> accountsVersion) {}
+
+    /** Empty if the cluster does not exist, has no StatefulSet, or was not reconciled yet. */
+    public Optional<Realm> find(ResourceID cluster) {
+        return Optional.ofNullable(realms.get(cluster));
+    }
+
+    /** Calls {@code changed} with each cluster that has changed or was deleted. It must not block. */
+    public void onChange(Consumer<ResourceID> changed) {
+        listeners.add(changed);
+    }
+
+    void update(ResourceID cluster, Realm realm) {
+        if (!realm.equals(realms.put(cluster, realm))) {
+            listeners.forEach(listener -> listener.accept(cluster));
+        }
+    }
+
+    void forget(ResourceID cluster) {
+        if (realms.remove(cluster) != null) {
+            listeners.forEach(listener -> listener.accept(cluster));
+        }
+    }
+}

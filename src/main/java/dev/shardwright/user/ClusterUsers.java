@@ -1,0 +1,331 @@
+package dev.shardwright.user;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.UserReason;
+import dev.shardwright.cluster.ApplicationTrust;
+import dev.shardwright.cluster.Realms.Realm;
+import dev.shardwright.cluster.users.AccessRule;
+import dev.shardwright.cluster.users.Account;
+import dev.shardwright.cluster.users.Accounts;
+import dev.shardwright.cluster.users.Accounts.Distributed;
+import dev.shardwright.elasticsearch.security.SecurityApi;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.UserNames;
+import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.kubernetes.errors.Unreadable;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Reconciles all ElasticUsers of one cluster together, so that they share writes and requests. A round can stop at any
+ * point: what it remembers only saves requests.
+ */
+final class ClusterUsers implements AutoCloseable {
+    static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration IDLE = Duration.ofSeconds(15);
+
+    /** Each change of the file realm is written to all pods, so changes that come together are collected. */
+    private static final Duration BETWEEN_NEW_USERS = Duration.ofSeconds(5);
+
+    /** After this time a round ends, so that many new keys do not delay the end of another user's access. */
+    private static final Duration LONGEST_ROUND = Duration.ofSeconds(20);
+
+    private final ResourceID id;
+    private final Surroundings around;
+    private final SecretLookup secrets;
+    private final Reports reports;
+    private final Instant started;
+
+    private String uid = "";
+    private AccountStore store;
+    private RoleWatch roles;
+    private NodeLogins nodes;
+    private KeySweep sweep;
+    private Optional<SecurityApi> api = Optional.empty();
+    private Instant usersAdded = Instant.MIN;
+
+    /** The user at which the next round begins, if this one ran out of time. */
+    private int resume;
+
+    /**
+     * What the rounds of all clusters use.
+     *
+     * @param random creates a password
+     */
+    record Surroundings(
+            UserObjects objects,
+            Function<ResourceID, Optional<Realm>> realms,
+            Function<Target, SecurityApi> connect,
+            InstantSource clock,
+            Supplier<String> random) {}
+
+    ClusterUsers(ResourceID cluster, Surroundings around) {
+        this.id = cluster;
+        this.around = around;
+        this.secrets = new SecretLookup(around.objects());
+        this.reports = new Reports(around.objects(), around.clock());
+        this.started = now();
+    }
+
+    /** Returns the time until the next round; empty if only an event can make one necessary. */
+    Optional<Duration> round() {
+        if (!around.objects().areComplete()) {
+            return Optional.of(SOON);
+        }
+        List<ElasticUser> users = around.objects().users(id).stream()
+                .filter(user -> !user.isMarkedForDeletion())
+                .sorted(Comparator.comparing(UserNames::account))
+                .toList();
+        Optional<ElasticCluster> cluster = around.objects().cluster(id).filter(found -> !found.isMarkedForDeletion());
+        reports.begin(users);
+        if (cluster.isEmpty()) {
+            users.forEach(user ->
+                    reports.write(user, UserReport.notReady(AdmissionRule.withoutCluster(user)), Optional.empty()));
+            return reports.hasFailed() ? Optional.of(IDLE) : Optional.empty();
+        }
+        if (!Unreadable.in(cluster.get()).isEmpty()) {
+            return Optional.of(IDLE); // a grant may be missing from it
+        }
+        Optional<Realm> realm = around.realms().apply(id).filter(found -> found.uid()
+                .equals(cluster.get().getMetadata().getUid()));
+        forgetEarlier(cluster.get());
+        if (users.isEmpty()
+                && !store.exists()
+                && realm.flatMap(Realm::accountsVersion).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Round(cluster.get(), realm, users).run());
+    }
+
+    private void forgetEarlier(ElasticCluster cluster) {
+        if (!uid.equals(cluster.getMetadata().getUid())) {
+            uid = cluster.getMetadata().getUid();
+            store = new AccountStore(around.objects(), around.random());
+            roles = new RoleWatch();
+            nodes = new NodeLogins();
+            sweep = new KeySweep();
+        }
+    }
+
+    private Instant now() {
+        return around.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    @Override
+    public void close() {
+        api.ifPresent(SecurityApi::close);
+    }
+
+    private final class Round {
+        private final ElasticCluster cluster;
+        private final Optional<Realm> realm;
+        private final List<ElasticUser> users;
+        private List<ElasticUser> admitted;
+        private Accounts accounts;
+
+        Round(ElasticCluster cluster, Optional<Realm> realm, List<ElasticUser> users) {
+            this.cluster = cluster;
+            this.realm = realm;
+            this.users = users;
+        }
+
+        Duration run() {
+            Optional<Accounts> stored = store.load(cluster, realm.flatMap(Realm::accountsVersion));
+            Map<String, Account> before =
+                    stored.<Map<String, Account>>map(Accounts::byName).orElse(Map.of());
+            List<ElasticUser> readable =
+                    users.stream().filter(user -> Unreadable.in(user).isEmpty()).toList();
+            Map<String, Finding> refused = AdmissionRule.refused(cluster, readable, before);
+            admitted = readable.stream()
+                    .filter(user -> !refused.containsKey(UserNames.account(user)))
+                    .toList();
+            if (admitted.stream().anyMatch(user -> !before.containsKey(UserNames.account(user)))
+                    && stored.isPresent()) {
+                if (now().isBefore(usersAdded.plus(BETWEEN_NEW_USERS))) {
+                    return SOON;
+                }
+                usersAdded = now();
+            }
+            Duration next = IDLE;
+            if (stored.isPresent()) {
+                accounts = stored.get();
+                next = serve();
+            } else {
+                admitted.forEach(
+                        user -> reports.write(user, UserReport.notReady(store.taken(cluster)), Optional.empty()));
+            }
+            readable.stream()
+                    .filter(user -> refused.containsKey(UserNames.account(user)))
+                    .forEach(user -> reports.write(
+                            user, UserReport.notReady(refused.get(UserNames.account(user))), Optional.empty()));
+            return next;
+        }
+
+        /** The accounts are stored first, so that no request to Elasticsearch delays the end of a password. */
+        private Duration serve() {
+            secrets.forgetOld(now());
+            realm.ifPresent(found -> roles.readFile(found.roles()));
+            Accounts stored = accounts;
+            Optional<Finding> unsaved = update(stored.trust());
+            if (realm.isEmpty()) {
+                reportWithoutNodes(unsaved);
+                return IDLE;
+            }
+            SecurityApi connection = connect(realm.get().target());
+            roles.ask(
+                    connection,
+                    admitted.stream()
+                            .flatMap(user -> user.getSpec().roles().stream())
+                            .distinct()
+                            .toList(),
+                    now());
+            nodes.begin(realm.get().target().endpoints());
+            Delivery.Means means =
+                    new Delivery.Means(realm.get(), connection, nodes, roles, secrets, accounts.sealKey());
+            Map<ElasticUser, UserReport> results =
+                    deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
+            if (unsaved.isEmpty()) {
+                update(trust(results));
+            }
+            if (store.exists()) {
+                sweep.run(connection, cluster, accounts.byName(), now()).ifPresent(this::doubtKeysBesides);
+            }
+            results.forEach((user, report) -> reports.write(user, report, Optional.of(account(user))));
+            boolean busy = results.size() < admitted.size()
+                    || results.entrySet().stream().anyMatch(result -> endsSoon(result.getKey(), result.getValue()));
+            return busy ? SOON : Collections.min(List.of(IDLE, sweep.pause(now())));
+        }
+
+        /** Applies the rules to all accounts, and stores them. Returns the refusal of the API server, if there is one. */
+        private Optional<Finding> update(Optional<Distributed> trust) {
+            SortedMap<String, Account> next = new TreeMap<>();
+            Instant now = now();
+            for (ElasticUser user : admitted) {
+                Optional<Account> stored = Optional.ofNullable(accounts.byName().get(UserNames.account(user)));
+                next.put(
+                        UserNames.account(user),
+                        new AccountRule(user, roles.known(), now, around.random()).next(stored, held(user)));
+            }
+            Set<String> seen = users.stream()
+                    .filter(user -> Unreadable.in(user).isEmpty())
+                    .map(UserNames::account)
+                    .collect(Collectors.toSet());
+            accounts.byName().forEach((name, account) -> {
+                if (!seen.contains(name) && stillExists(name, account)) {
+                    next.put(name, account);
+                }
+            });
+            accounts = new Accounts(accounts.sealKey(), trust, next);
+            try {
+                store.save(cluster, accounts);
+                return Optional.empty();
+            } catch (KubernetesClientException e) {
+                if (!Rejection.is(e)) {
+                    throw e;
+                }
+                return Optional.of(Reports.failure(UserNames.accounts(id.getName()), e));
+            }
+        }
+
+        /** An account stays as it is if its user cannot be read, or is missing only in the cache. */
+        private boolean stillExists(String name, Account account) {
+            return AccessRule.allows(cluster, account.namespace(), account.roles())
+                    && around.objects()
+                            .readUser(account.namespace(), name.substring(name.indexOf('_') + 1))
+                            .filter(user -> !user.isMarkedForDeletion()
+                                    && user.getMetadata().getUid().equals(account.uid()))
+                            .filter(user -> !Unreadable.in(user).isEmpty()
+                                    || KubernetesUserObjects.clusterOf(user).equals(Optional.of(id)))
+                            .isPresent();
+        }
+
+        private Optional<Issued> held(ElasticUser user) {
+            return new ApplicationSecret(user, accounts.sealKey()).read(secrets.find(user, now()));
+        }
+
+        private Map<ElasticUser, UserReport> deliver(
+                Delivery.Means means, Function<ElasticUser, Optional<Finding>> obstacle) {
+            Map<ElasticUser, UserReport> results = new IdentityHashMap<>();
+            Instant end = now().plus(LONGEST_ROUND);
+            while (results.size() < admitted.size() && now().isBefore(end)) {
+                resume %= admitted.size();
+                ElasticUser user = admitted.get(resume++);
+                results.put(
+                        user,
+                        obstacle.apply(user)
+                                .map(UserReport::notReady)
+                                .orElseGet(() ->
+                                        reports.attempt(user, new Delivery(means, user, account(user), now())::run)));
+            }
+            return results;
+        }
+
+        /** A Secret that the API server refuses must not stop the cluster's replacement of its authorities. */
+        private Optional<Distributed> trust(Map<ElasticUser, UserReport> results) {
+            String digest = ApplicationTrust.digest(realm.orElseThrow().target());
+            boolean distributed = results.size() == admitted.size() && !reports.isWriteOpen();
+            return distributed && !accounts.trust().map(Distributed::digest).equals(Optional.of(digest))
+                    ? Optional.of(new Distributed(digest, now()))
+                    : accounts.trust();
+        }
+
+        /** Somebody may have invalidated a key. The nodes are asked about it again. */
+        private void doubtKeysBesides(Set<String> valid) {
+            admitted.stream()
+                    .filter(user -> account(user)
+                            .key()
+                            .filter(key -> !valid.contains(key))
+                            .isPresent())
+                    .forEach(user -> held(user).ifPresent(held -> nodes.forget(held.login())));
+        }
+
+        /** After a start of the operator, a running cluster has not been reconciled yet. */
+        private void reportWithoutNodes(Optional<Finding> unsaved) {
+            Finding why = unsaved.orElseGet(() -> Finding.waiting(
+                    UserReason.WaitingForCluster, "The login cannot be checked: no node of the cluster runs"));
+            boolean mayRun = now().isBefore(started.plus(AccountRule.LOADING));
+            admitted.stream()
+                    .filter(user -> !mayRun || account(user).issue().isEmpty())
+                    .forEach(user -> reports.write(user, UserReport.notReady(why), Optional.of(account(user))));
+        }
+
+        private boolean endsSoon(ElasticUser user, UserReport report) {
+            return report.open()
+                            .filter(finding -> !finding.stalled() && finding.reason() != UserReason.Rotating)
+                            .isPresent()
+                    && now().isBefore(account(user).changed().plus(AccountRule.OVERLAP));
+        }
+
+        private boolean isChanged(ElasticUser user, Accounts stored) {
+            return !account(user).equals(stored.byName().get(UserNames.account(user)));
+        }
+
+        private Account account(ElasticUser user) {
+            return accounts.byName().get(UserNames.account(user));
+        }
+
+        private SecurityApi connect(Target target) {
+            SecurityApi connection = api.orElseGet(() -> around.connect().apply(target));
+            api = Optional.of(connection);
+            connection.retarget(target);
+            return connection;
+        }
+    }
+}

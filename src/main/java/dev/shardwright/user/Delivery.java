@@ -1,0 +1,231 @@
+package dev.shardwright.user;
+
+import dev.shardwright.api.user.CredentialType;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.UserReason;
+import dev.shardwright.cluster.Realms.Realm;
+import dev.shardwright.cluster.users.Account;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.security.SecurityApi;
+import dev.shardwright.elasticsearch.security.SecurityApi.KeyMark;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.user.NodeLogins.Answer;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Brings the Secret of one application up to date: it gets a new password or key only when every node accepts it. */
+final class Delivery {
+    private static final Duration UNTIL_STALLED = Duration.ofMinutes(10);
+
+    /** If Elasticsearch refuses every key, the operator must not create one in each round. */
+    private static final Duration BETWEEN_REFUSED_KEYS = Duration.ofSeconds(30);
+
+    private final Means means;
+    private final ElasticUser user;
+    private final Account account;
+    private final ApplicationSecret secret;
+    private final KnownRoles roles;
+    private final Instant now;
+    private Optional<Finding> work = Optional.empty();
+
+    /** What the deliveries of one cluster share. */
+    record Means(
+            Realm realm, SecurityApi api, NodeLogins nodes, RoleWatch roles, SecretLookup secrets, String sealKey) {}
+
+    Delivery(Means means, ElasticUser user, Account account, Instant now) {
+        this.means = means;
+        this.user = user;
+        this.account = account;
+        this.secret = new ApplicationSecret(user, means.sealKey());
+        this.roles = means.roles().known();
+        this.now = now;
+    }
+
+    UserReport run() {
+        Optional<Secret> stored = means.secrets().find(user, now);
+        if (stored.isPresent() && !secret.isOurs(stored.get())) {
+            return UserReport.notReady(taken(stored.get()));
+        }
+        Optional<Issued> current = current(stored);
+        Optional<Issued> wanted = (user.getSpec().credential() == CredentialType.Password
+                        ? nextPassword()
+                        : nextKey(current))
+                .or(() -> current);
+        wanted.map(issued -> secret.with(issued, means.realm().target(), stored))
+                .filter(desired -> SecretPatch.isNeeded(desired, stored))
+                .ifPresent(desired -> means.secrets().write(user, desired, stored));
+        Optional<Finding> notReady = wanted.filter(this::fitsSpec).isPresent()
+                ? whyNotUsable(wanted.get()).or(this::roleProblem)
+                : work;
+        return new UserReport(notReady, work, roles.missing(account.roles()));
+    }
+
+    /** A password is put back into a changed Secret. The value of a key is stored nowhere else. */
+    private Optional<Issued> current(Optional<Secret> stored) {
+        return account.password()
+                .flatMap(password -> account.issue().map(issue -> Issued.of(password, issue)))
+                .or(() -> secret.read(stored)
+                        .filter(held ->
+                                account.key().isPresent() && held.keyId().equals(account.key())));
+    }
+
+    private Optional<Issued> nextPassword() {
+        if (account.next().isEmpty()) {
+            if (account.password().isEmpty() || isRotationDue()) {
+                work = Optional.of(Finding.waiting(
+                        UserReason.Rotating,
+                        "The password is replaced when the earlier one has ended, at "
+                                + Timestamps.text(account.earlierValidUntil().orElse(now))));
+            }
+            return Optional.empty();
+        }
+        work = whyNotLoaded(account.next().get());
+        return work.isPresent()
+                ? Optional.empty()
+                : Optional.of(Issued.of(account.next().get(), AccountRule.issue(user, account, List.of(), now)));
+    }
+
+    private Optional<Issued> nextKey(Optional<Issued> current) {
+        if (current.filter(this::isUpToDateKey).isPresent()) {
+            return Optional.empty();
+        }
+        Account.Password issuer = account.issuer().orElseThrow().login();
+        List<String> privileges = roles.privileges(account.roles()).orElse(List.of());
+        // The first key waits for all roles: an application that reads it once would keep one with too few.
+        boolean waitsForRoles = privileges.isEmpty() || account.issue().isEmpty();
+        work = whyNotLoaded(issuer).or(() -> roleProblem().filter(problem -> waitsForRoles));
+        if (work.isPresent()) {
+            return Optional.empty();
+        }
+        ObjectMeta resource = user.getMetadata();
+        KeyMark mark = new KeyMark(resource.getNamespace(), resource.getName(), resource.getUid(), account.roles());
+        switch (means.api().createKey(Issued.basic(issuer), mark)) {
+            case Reply.Answer<Outcome<Authentication.ApiKey>>(Outcome.Accepted<Authentication.ApiKey>(var key)) -> {
+                return Optional.of(new Issued(key, AccountRule.issue(user, account, privileges, now)));
+            }
+            case Reply.Answer<Outcome<Authentication.ApiKey>>(Outcome.Refused<Authentication.ApiKey>(var error)) ->
+                work = Optional.of(new Finding(
+                        UserReason.KeyRefused,
+                        "Elasticsearch does not create an API key: " + error.reason()
+                                + ". Correct this in the cluster, or set spec.credential to Password",
+                        error.isPermanent()));
+            case Reply.Failure<Outcome<Authentication.ApiKey>> failure ->
+                work = Optional.of(noAnswer("No API key could be created: " + failure.message()));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isUpToDateKey(Issued held) {
+        return fitsSpec(held)
+                && !isRotationDue()
+                && (now.isBefore(held.issue().at().plus(BETWEEN_REFUSED_KEYS))
+                        || !(ask(held) instanceof Answer.Refused));
+    }
+
+    /** Whether it is of the wanted type. A key keeps the privileges that it had at its creation. */
+    private boolean fitsSpec(Issued issued) {
+        List<String> privileges = issued.issue().privileges();
+        return user.getSpec().credential() == CredentialType.Password
+                ? issued.password().isPresent()
+                : issued.keyId().isPresent()
+                        && roles.privileges(account.roles()).orElse(privileges).equals(privileges);
+    }
+
+    private boolean isRotationDue() {
+        return account.issue()
+                .filter(issue -> AccountRule.isRotationDue(user, issue, now))
+                .isPresent();
+    }
+
+    /** A node that starts cannot be asked, and may have read the file realm before the change. */
+    private Optional<Finding> whyNotLoaded(Account.Password login) {
+        Answer answer =
+                means.nodes().ask(means.api(), Issued.basic(login), account.roles(), Optional.of(account.changed()));
+        return finding(answer).or(() -> Optional.of(Finding.waiting(
+                        UserReason.WaitingForNodes, "Nodes that are not ready get two minutes to load the new login"))
+                .filter(wait -> means.realm().hasOtherNodes()
+                        && now.isBefore(account.changed().plus(AccountRule.LOADING))));
+    }
+
+    /** A node that does not answer the operator does not answer the application either, so it refuses nothing. */
+    private Optional<Finding> whyNotUsable(Issued issued) {
+        Answer answer = ask(issued);
+        return answer instanceof Answer.Unknown unknown && unknown.acceptedByOthers() && UserReport.wasReady(user)
+                ? Optional.empty()
+                : finding(answer);
+    }
+
+    /** Elasticsearch names no roles for a key. */
+    private Answer ask(Issued issued) {
+        return issued.keyId().isPresent()
+                ? means.nodes().ask(means.api(), issued.login(), List.of(), Optional.empty())
+                : means.nodes()
+                        .ask(
+                                means.api(),
+                                issued.login(),
+                                account.roles(),
+                                Optional.of(account.changed()).filter(time -> !UserReport.wasReady(user)));
+    }
+
+    private Optional<Finding> finding(Answer answer) {
+        return switch (answer) {
+            case Answer.Accepted accepted -> Optional.empty();
+            case Answer.Unknown unknown -> Optional.of(noAnswer("The login cannot be checked: " + unknown.why()));
+            case Answer.Refused(String node) ->
+                Optional.of(
+                        now.isBefore(account.changed().plus(UNTIL_STALLED))
+                                ? Finding.waiting(
+                                        UserReason.WaitingForNodes,
+                                        "Not every node has loaded the login and its roles yet. This takes up to two minutes")
+                                : Finding.stalled(
+                                        UserReason.NotAccepted,
+                                        "The node " + node
+                                                + " does not accept the login with its roles. See whether the"
+                                                + " ElasticCluster is paused or Stalled"));
+        };
+    }
+
+    private Optional<Finding> roleProblem() {
+        if (!roles.covers(account.roles())) {
+            return Optional.of(noAnswer("It is not known yet whether the roles exist"
+                    + means.roles().failure().map(why -> ": " + why).orElse("")));
+        }
+        List<String> missing = roles.missing(account.roles());
+        boolean stalled = means.roles().isOverdue(missing, now)
+                || (Conditions.find(user, UserReport.STALLED)
+                                .filter(UserReason.RoleMissing::isOf)
+                                .isPresent()
+                        && user.getStatus().missingRoles().stream().anyMatch(missing::contains));
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        UserReason.RoleMissing,
+                        "spec.roles: Elasticsearch does not have " + ShortList.of(missing)
+                                + ". Create each role, or correct its name. If it is in spec.auth.roles of the cluster,"
+                                + " Elasticsearch has dropped it: correct its definition",
+                        stalled));
+    }
+
+    private static Finding noAnswer(String message) {
+        return Finding.waiting(UserReason.WaitingForCluster, message);
+    }
+
+    /** Kubernetes deletes the Secret of an earlier resource by itself. */
+    private Finding taken(Secret other) {
+        return new Finding(
+                UserReason.NameTaken,
+                "Secret " + user.secretName()
+                        + " already exists and is not owned by this ElasticUser. Delete it, or set"
+                        + " another spec.secretName",
+                !Ownership.byEarlier(user, other));
+    }
+}

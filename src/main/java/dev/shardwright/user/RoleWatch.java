@@ -1,0 +1,88 @@
+package dev.shardwright.user;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.security.RoleDigest;
+import dev.shardwright.elasticsearch.security.SecurityApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Keeps the {@link KnownRoles} of one cluster current, with one request for the roles of all users. */
+final class RoleWatch {
+    /** A role of a ClusterContent can come a moment after its user. */
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final Duration EXPECTING = Duration.ofSeconds(2);
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    private final Map<String, Instant> missingSince = new HashMap<>();
+    private KnownRoles known = new KnownRoles(Optional.empty(), Set.of(), Optional.empty());
+    private Optional<String> file = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private Instant asked = Instant.MIN;
+
+    KnownRoles known() {
+        return known;
+    }
+
+    /** Why Elasticsearch has not listed its roles. */
+    Optional<String> failure() {
+        return failure;
+    }
+
+    /** Whether one of these roles has been missing for longer than another resource needs to create it. */
+    boolean isOverdue(List<String> roles, Instant now) {
+        return roles.stream()
+                .anyMatch(role ->
+                        !missingSince.getOrDefault(role, now).plus(PATIENCE).isAfter(now));
+    }
+
+    void readFile(String yaml) {
+        if (!file.equals(Optional.of(yaml))) {
+            file = Optional.of(yaml);
+            known = new KnownRoles(digests(yaml), Set.of(), known.inApi());
+        }
+    }
+
+    /** Asks Elasticsearch if that is due. After a failure, the last answer stays. */
+    void ask(SecurityApi api, List<String> used, Instant now) {
+        boolean expecting = used.stream()
+                .anyMatch(role -> !known.isInFile(role)
+                        && known.inApi()
+                                .filter(roles -> roles.containsKey(role))
+                                .isEmpty()
+                        && !isOverdue(List.of(role), now));
+        if (!used.stream().allMatch(known::isInFile) && !now.isBefore(asked.plus(expecting ? EXPECTING : IDLE))) {
+            asked = now;
+            switch (api.roles()) {
+                case Reply.Answer<Map<String, String>>(var roles) -> {
+                    known = new KnownRoles(known.inFile(), known.dropped(), Optional.of(roles));
+                    failure = Optional.empty();
+                }
+                case Reply.Failure<Map<String, String>> failed -> failure = Optional.of(failed.message());
+            }
+        }
+        List<String> missing = known.missing(used);
+        missingSince.keySet().retainAll(Set.copyOf(missing));
+        missing.forEach(role -> missingSince.putIfAbsent(role, now));
+    }
+
+    /** Empty if somebody has damaged the file. The next reconcile of the cluster repairs it. */
+    private static Optional<Map<String, String>> digests(String yaml) {
+        try {
+            return Optional.of(YAML.readTree(yaml)).filter(JsonNode::isObject).map(roles -> roles.properties().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, role -> RoleDigest.of(role.getValue()))));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.shardwright.user;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.ElasticUserStatus;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.List;
+import java.util.Optional;
+
+/** The Kubernetes objects of ElasticUsers. A method that sends a request throws KubernetesClientException if it fails. */
+interface UserObjects {
+    /** Whether the caches are filled. While the operator starts or stops, they look as if everything was deleted. */
+    boolean areComplete();
+
+    /** From the cache. */
+    Optional<ElasticCluster> cluster(ResourceID cluster);
+
+    /** The users that name this cluster, from the cache. */
+    List<ElasticUser> users(ResourceID cluster);
+
+    /** From the API server. */
+    Optional<ElasticUser> readUser(String namespace, String name);
+
+    /** From the cache, which has only Secrets with the label of an ElasticUser. */
+    Optional<Secret> cachedSecret(String namespace, String name);
+
+    /** From the API server. */
+    Optional<Secret> readSecret(String namespace, String name);
+
+    /** Creates a Secret, or changes exactly the stored version. Returns the new version. */
+    Secret write(Secret desired, Optional<Secret> stored);
+
+    /** Writes the status, and events for what is new in it. */
+    void report(ElasticUser user, ElasticUserStatus status);
+}

@@ -1,0 +1,77 @@
+package dev.shardwright.user;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.ElasticUserStatus;
+import dev.shardwright.api.user.UserReason;
+import dev.shardwright.cluster.users.Account;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The state of one user, and its status.
+ *
+ * @param notReady why the application cannot use its Secret; empty if it can
+ * @param work what is still to do, for example a rotation. A user can be ready meanwhile
+ */
+record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<String> missingRoles) {
+    static final String READY = ConditionType.Ready.name();
+    private static final String RECONCILING = ConditionType.Reconciling.name();
+    static final String STALLED = ConditionType.Stalled.name();
+
+    static UserReport notReady(Finding why) {
+        return new UserReport(Optional.of(why), Optional.empty(), List.of());
+    }
+
+    /** Whether the stored status says that the user is ready with its current spec. */
+    static boolean wasReady(ElasticUser user) {
+        return Conditions.isTrue(user, READY)
+                && user.getMetadata().getGeneration().equals(user.getStatus().observedGeneration());
+    }
+
+    /** The finding for the conditions Reconciling and Stalled. */
+    Optional<Finding> open() {
+        List<Finding> all = Stream.concat(notReady.stream(), work.stream()).toList();
+        return all.stream().filter(Finding::stalled).findFirst().or(() -> all.stream()
+                .findFirst());
+    }
+
+    /** @param account empty if the user has no access */
+    ElasticUserStatus status(ElasticUser user, Optional<Account> account, Instant now) {
+        Optional<Account.Issue> issue = account.flatMap(Account::issue);
+        return new ElasticUserStatus(
+                user.getMetadata().getGeneration(),
+                issue.isPresent() ? user.secretName() : null,
+                text(issue.map(Account.Issue::at)),
+                text(issue.flatMap(last -> AccountRule.nextRotation(user, last))),
+                text(account.flatMap(Account::earlierValidUntil)),
+                missingRoles,
+                conditions(user, now));
+    }
+
+    private List<Condition> conditions(ElasticUser user, Instant now) {
+        Finding ready = notReady.orElseGet(() -> Finding.waiting(
+                UserReason.Available, "Every node accepts the login in the Secret " + user.secretName()));
+        return List.of(
+                Conditions.of(user, now, READY, ready.reason().status(), ready.reason(), ready.message()),
+                open().filter(finding -> !finding.stalled())
+                        .map(finding ->
+                                Conditions.of(user, now, RECONCILING, "True", finding.reason(), finding.message()))
+                        .orElseGet(() -> Conditions.of(
+                                user, now, RECONCILING, "False", ConditionReason.Done, "No change is in progress")),
+                open().filter(Finding::stalled)
+                        .map(finding -> Conditions.of(user, now, STALLED, "True", finding.reason(), finding.message()))
+                        .orElseGet(() -> Conditions.of(
+                                user, now, STALLED, "False", ConditionReason.NoActionNeeded, "No action needed")));
+    }
+
+    private static String text(Optional<Instant> time) {
+        return time.map(Timestamps::text).orElse(null);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.shardwright.user;
+
+import static dev.shardwright.user.UserWorld.TWO_MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.elasticsearch.target.Authentication;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The operator is killed before and after each write, while an application uses its Secret. */
+class UserDisturbanceTest {
+    private static final String SHOP = "shop/app";
+
+    @ParameterizedTest
+    @CsvSource({"Password, ApiKey", "ApiKey, Password"})
+    void noApplicationIsRefusedAndNothingStaysValid(String type, String laterType) {
+        int points = story(type, laterType, -1);
+        assertThat(points).isGreaterThan(30);
+
+        IntStream.range(0, points).forEach(point -> story(type, laterType, point));
+    }
+
+    private static int story(String type, String laterType, int killAt) {
+        UserWorld world = new UserWorld();
+        world.killAt = killAt;
+        world.grants("[{namespace: shop, roles: [reader, writer]}]");
+        world.runApplication(SHOP);
+        Authentication first = world.ready(SHOP, "roles: [reader], credential: " + type);
+        Authentication second = world.ready(SHOP, "roles: [reader], rotationTrigger: a, credential: " + type);
+        Authentication third = world.ready(SHOP, "roles: [writer], rotationTrigger: a, credential: " + laterType);
+        world.pass(Duration.ofMinutes(12));
+
+        String when = "killed at " + killAt;
+        assertThat(List.of(first, second, third)).as(when).doesNotHaveDuplicates();
+        assertThat(world.login(SHOP)).as(when).isEqualTo(third);
+        assertThat(world.privileges(third)).as(when).containsOnly("write");
+        assertThat(world.acceptingNodes(first) + world.acceptingNodes(second))
+                .as(when)
+                .isZero();
+        assertThat(world.security.keys).as(when).hasSize(laterType.equals("ApiKey") ? 1 : 0);
+
+        world.delete(SHOP);
+        world.pass(TWO_MINUTES);
+        assertThat(world.acceptingNodes(third)).as(when).isZero();
+        return world.points;
+    }
+}
