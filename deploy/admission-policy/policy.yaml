@@ -9,7 +9,7 @@ spec:
       - apiGroups: [shardwright.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [elasticclusters, kibanas, snapshotrepositories, restores, migrations, indexlifecycles]
+        resources: [elasticclusters, elasticusers, kibanas, snapshotrepositories, restores, migrations, indexlifecycles]
   # Labels, finalizers and the status are not checked.
   matchConditions:
     - name: spec-changes

@@ -79,6 +79,7 @@ data:
   resource.customizations.health.shardwright.dev_Restore: *health
   resource.customizations.health.shardwright.dev_Migration: *health
   resource.customizations.health.shardwright.dev_Kibana: *health
+  resource.customizations.health.shardwright.dev_ElasticUser: *health
   resource.customizations.health.shardwright.dev_IndexLifecycle: *health
   resource.customizations.actions.shardwright.dev_ElasticCluster: |
     discovery.lua: |

@@ -6,7 +6,7 @@ metadata:
   name: shardwright-operator
 rules:
   - apiGroups: [shardwright.dev]
-    resources: [elasticclusters, snapshotschedules, kibanas, indexlifecycles]
+    resources: [elasticclusters, elasticusers, snapshotschedules, kibanas, indexlifecycles]
     verbs: [get, list, watch]
   # patch: to add and remove finalizers.
   - apiGroups: [shardwright.dev]
@@ -22,6 +22,7 @@ rules:
   - apiGroups: [shardwright.dev]
     resources:
       - elasticclusters/status
+      - elasticusers/status
       - snapshotrepositories/status
       - snapshots/status
       - snapshotschedules/status
@@ -34,6 +35,7 @@ rules:
   - apiGroups: [shardwright.dev]
     resources:
       - elasticclusters/finalizers
+      - elasticusers/finalizers
       - snapshotrepositories/finalizers
       - snapshots/finalizers
       - restores/finalizers

@@ -72,12 +72,15 @@ spec:
                       items:
                         properties:
                           namespace:
-                            description: The namespace.
+                            description: The name of the namespace. There are no wildcards.
                             maxLength: 63
                             minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                             type: string
                           roles:
-                            description: The roles that its ElasticUsers may have.
+                            description: The names of the roles that its ElasticUsers
+                              may have. There are no wildcards. A user with any other
+                              role has no access.
                             items:
                               type: string
                               maxLength: 255

@@ -2,6 +2,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - elasticclusters.shardwright.dev.yaml
+  - elasticusers.shardwright.dev.yaml
   - indexlifecycles.shardwright.dev.yaml
   - kibanas.shardwright.dev.yaml
   - migrations.shardwright.dev.yaml

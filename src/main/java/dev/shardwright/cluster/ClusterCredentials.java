@@ -14,7 +14,9 @@ import dev.shardwright.cluster.security.OperatorRole;
 import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -53,14 +55,19 @@ record ClusterCredentials(
                         named,
                         caches.own(Secret.class, cluster, Names.secureSettings(name)))
                 .keeping(AzureClients.in(seen.statefulSets()));
+        Optional<Accounts> accounts =
+                caches.own(Secret.class, cluster, UserNames.accounts(name)).flatMap(Accounts::in);
         return manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
                 repositories,
-                new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
+                ApplicationLogins.add(
+                        new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
+                        cluster,
+                        accounts),
                 seen.versions(),
-                loadedCertificates(cluster, seen, now),
+                loadedCertificates(cluster, seen, accounts, now),
                 reload,
                 now);
     }
@@ -82,12 +89,16 @@ record ClusterCredentials(
 
     /** What the nodes and the Kibanas have loaded; empty if nothing is known. */
     private Optional<Map<String, Set<String>>> loadedCertificates(
-            ElasticCluster cluster, Observation seen, Instant now) {
+            ElasticCluster cluster, Observation seen, Optional<Accounts> accounts, Instant now) {
         String name = cluster.getMetadata().getName();
         return certificates
                 .loaded(ResourceID.fromResource(cluster), RunningNode.of(name, seen.pods()))
                 .flatMap(loaded -> directory
                         .find(cluster.getMetadata().getNamespace(), name)
-                        .map(entry -> KibanaTrust.with(references.kibanas(cluster), entry.target(), loaded, now)));
+                        .map(entry -> KibanaTrust.with(
+                                references.kibanas(cluster),
+                                entry.target(),
+                                ApplicationTrust.with(accounts, entry.target(), loaded, now),
+                                now)));
     }
 }

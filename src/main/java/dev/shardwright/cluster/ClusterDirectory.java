@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 public final class ClusterDirectory {
     private final Map<ResourceID, Entry> entries = new ConcurrentHashMap<>();
     private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
+    private final Realms realms = new Realms();
 
     /**
      * A running cluster.
@@ -56,6 +57,10 @@ public final class ClusterDirectory {
                 .list(r -> ClusterResources.cluster(r).contains(cluster))
                 .map(ResourceID::fromResource)
                 .forEach(changed));
+    }
+
+    public Realms realms() {
+        return realms;
     }
 
     void update(ResourceID id, Entry entry) {

@@ -11,6 +11,12 @@ public final class Labels {
 
     public static final String KIBANA = Names.GROUP + "/kibana";
 
+    /** On the Secret for an application: the name of its ElasticUser. */
+    public static final String USER = Names.GROUP + "/user";
+
+    /** Annotation on that Secret: when and for what its password or key was issued, with a keyed digest of both. */
+    public static final String SEAL = Names.GROUP + "/seal";
+
     /** Name of the node pool. */
     public static final String POOL = Names.GROUP + "/pool";
 

@@ -16,6 +16,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.kubernetes.status.DeploymentHealth;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crdv2.generator.CRDGenerator;
@@ -69,6 +70,7 @@ final class CrdFiles {
                 crd(Restore.class, CrdFiles::finishRestore),
                 crd(Migration.class, CrdFiles::finishMigration),
                 crd(Kibana.class, CrdFiles::finishKibana),
+                crd(ElasticUser.class, CrdFiles::finishElasticUser),
                 crd(IndexLifecycle.class, CrdFiles::finishIndexLifecycle));
         Map<Path, String> files = new LinkedHashMap<>();
         crds.forEach(crd -> files.put(
@@ -117,6 +119,10 @@ final class CrdFiles {
                 .flatMap(alias -> Stream.of(alias.value()))
                 .sorted()
                 .toList();
+    }
+
+    private static void finishElasticUser(SchemaEditor schema) {
+        finish(schema).listSet("spec.roles").maxItemLength("spec.roles", LONGEST_NAME);
     }
 
     private static void finishSnapshotRepository(SchemaEditor schema) {

@@ -2,6 +2,7 @@ package dev.shardwright.api;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.user.UserReason;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
@@ -27,7 +28,12 @@ final class PluginAdvice {
         Stream<String> lifecycles = Arrays.stream(LifecycleReason.values())
                 .filter(reason -> Set.of("True", "False").contains(reason.status()))
                 .map(reason -> row("IndexLifecycle", reason, reason.help()));
-        return Stream.of(clusters, kibanas, lifecycles).flatMap(rows -> rows).collect(Collectors.joining());
+        Stream<String> users = Arrays.stream(UserReason.values())
+                .filter(reason -> reason != UserReason.Rotated)
+                .map(reason -> row("ElasticUser", reason, reason.help()));
+        return Stream.of(clusters, kibanas, users, lifecycles)
+                .flatMap(rows -> rows)
+                .collect(Collectors.joining());
     }
 
     private static String row(String condition, Reason reason, String help) {

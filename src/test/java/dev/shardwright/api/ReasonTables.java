@@ -2,7 +2,12 @@ package dev.shardwright.api;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.user.UserReason;
+import io.fabric8.kubernetes.api.model.Event;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,6 +40,7 @@ final class ReasonTables {
             text = replace(text, "snapshots: " + condition, table(condition));
         }
         text = replace(text, "IndexLifecycle", tableOfLifecycles());
+        text = replace(text, "ElasticUser", tableOfUsers());
         return replace(text, "Kibana", tableOfKibana());
     }
 
@@ -60,6 +66,14 @@ final class ReasonTables {
         return "| " + type + " | reason | means | do |\n|---|---|---|---|\n"
                 + Arrays.stream(ConditionReason.values())
                         .filter(reason -> reason.isOf(type))
+                        .map(reason -> "| %s | `%s` | %s | %s |\n"
+                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
+                        .collect(Collectors.joining());
+    }
+
+    private static String tableOfUsers() {
+        return "| Ready or event | reason | means | do |\n|---|---|---|---|\n"
+                + Arrays.stream(UserReason.values())
                         .map(reason -> "| %s | `%s` | %s | %s |\n"
                                 .formatted(reason.status(), reason, reason.meaning(), reason.help()))
                         .collect(Collectors.joining());

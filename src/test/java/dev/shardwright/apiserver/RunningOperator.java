@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.ElasticClusterReconciler;
 import dev.shardwright.connection.ConnectionPool;
@@ -21,6 +22,7 @@ import dev.shardwright.snapshot.migration.MigrationReconciler;
 import dev.shardwright.snapshot.repository.SnapshotRepositoryReconciler;
 import dev.shardwright.snapshot.restore.RestoreReconciler;
 import dev.shardwright.snapshot.schedule.SnapshotScheduleReconciler;
+import dev.shardwright.user.ElasticUserReconciler;
 import dev.shardwright.workflow.WorkflowRunner;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -69,6 +71,7 @@ final class RunningOperator implements AutoCloseable {
     private final SnapshotScheduleReconciler schedules;
     private final MigrationReconciler migrations;
     private final KibanaReconciler kibanas;
+    private final ElasticUserReconciler users;
     private final IndexLifecycleReconciler lifecycles;
     private final Operator operator;
 
@@ -95,6 +98,7 @@ final class RunningOperator implements AutoCloseable {
         restores = new RestoreReconciler(client, clock, clusters, connections);
         schedules = new SnapshotScheduleReconciler(client, clock, clusters, connections);
         migrations = new MigrationReconciler(client, clock, clusters, connections);
+        users = new ElasticUserReconciler(client, clock, clusters);
         kibanas = new KibanaReconciler(client, clock, clusters, SETTINGS);
         lifecycles = new IndexLifecycleReconciler(client, clock, clusters, connections);
         operator = new Operator(o -> o.withKubernetesClient(client)
@@ -133,6 +137,7 @@ final class RunningOperator implements AutoCloseable {
         register(Restore.class, restores);
         register(SnapshotSchedule.class, schedules);
         register(Migration.class, migrations);
+        register(ElasticUser.class, users);
         register(Kibana.class, kibanas);
         register(IndexLifecycle.class, lifecycles);
         operator.start();
@@ -204,8 +209,10 @@ final class RunningOperator implements AutoCloseable {
                 .filter(frame -> frame.getClassName().startsWith(WorkflowRunner.class.getName()))
                 .map(StackTraceElement::getMethodName)
                 .toList();
+        boolean isInRound = Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals("dev.shardwright.user.ClusterUsers"));
         boolean sleeps = methods.contains("sleep") && thread.getState() != Thread.State.RUNNABLE;
-        return !methods.isEmpty() && !sleeps;
+        return isInRound || (!methods.isEmpty() && !sleeps);
     }
 
     /** Whether a reconcile is running or is about to start. */
@@ -253,6 +260,7 @@ final class RunningOperator implements AutoCloseable {
         restores.close();
         schedules.close();
         migrations.close();
+        users.close();
         kibanas.close();
         lifecycles.close();
         connections.close();

@@ -36,12 +36,16 @@ class ArchitectureTest {
             "dev[.]shardwright[.]kibana[.](KibanaPlan|ConfigurationRule|KibanaConfiguration|KibanaObservation"
                     + "|KibanaView|ObservedCluster|UpgradeSnapshot|KibanaReport|Intervals)([$].*)?";
 
+    private static final String DECISIONS_OF_USERS =
+            "dev[.]shardwright[.](user|cluster[.]users)[.](.*Rule|KnownRoles|UserReport)([$].*)?";
+
     private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
                     "dev.shardwright..plan..",
                     "dev.shardwright..resources..",
                     "dev.shardwright.capacity..",
                     "dev.shardwright.cluster.autoscaling..")
             .or(nameMatching(DECISIONS_OF_WORKFLOWS))
+            .or(nameMatching(DECISIONS_OF_USERS))
             .or(nameMatching(DECISIONS_OF_KIBANA));
 
     @ArchTest
@@ -130,6 +134,8 @@ class ArchitectureTest {
             .ensureAllClassesAreContainedInArchitecture()
             .layer("operator")
             .definedBy("dev.shardwright.operator..")
+            .layer("user")
+            .definedBy("dev.shardwright.user..")
             .layer("kibana")
             .definedBy("dev.shardwright.kibana..")
             .layer("lifecycle")
@@ -158,6 +164,8 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.api..")
             .whereLayer("operator")
             .mayNotBeAccessedByAnyLayer()
+            .whereLayer("user")
+            .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("kibana")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("lifecycle")

@@ -5,6 +5,7 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.user.UserReason;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.NodeRule;
@@ -44,6 +45,7 @@ final class StatusWords {
                     .filter(reason -> reason.text(of).isPresent())
                     .forEach(reason -> names.add("reasons " + of, reason.name()));
         }
+        names.add("reasons ElasticUser", of(UserReason.values()));
         names.add("reasons Kibana", of(KibanaReason.values()));
         names.add("reasons IndexLifecycle", of(LifecycleReason.values()));
         names.add("status.autoscaling[].reason", of(ScaleReason.values()));

@@ -7,12 +7,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Digests of texts with passwords. The key is a random password, so that a digest reveals nothing about the others. */
-final class KeyedDigest {
+public final class KeyedDigest {
     private static final String ALGORITHM = "HmacSHA256";
 
     private final Mac mac;
 
-    KeyedDigest(String key) {
+    public KeyedDigest(String key) {
         try {
             mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), ALGORITHM));
@@ -21,7 +21,7 @@ final class KeyedDigest {
         }
     }
 
-    String of(String text) {
+    public String of(String text) {
         return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     }
 }
