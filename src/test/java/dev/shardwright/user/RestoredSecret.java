@@ -1,0 +1,31 @@
+package dev.shardwright.user;
+
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.cluster.users.Account;
+import dev.shardwright.cluster.users.Accounts;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.UserNames;
+import dev.shardwright.kubernetes.secrets.Passwords;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The Secret of an application as a backup tool restores it, for tests in which no node can accept a new password. */
+public final class RestoredSecret {
+    private RestoredSecret() {}
+
+    /** @param accounts the Secret of the cluster with the key for seals */
+    public static Secret of(ElasticUser user, Secret accounts) {
+        Issued issued = Issued.of(
+                new Account.Password(
+                        UserNames.withPassword(UserNames.account(user)).getLast(), Passwords.generate()),
+                new Account.Issue(Instant.parse("2026-05-01T12:00:00Z"), "", List.of()));
+        Target withoutTls = new Target(List.of(), false, "operator", "secret", List.of(), Optional.empty());
+        Secret secret = new ApplicationSecret(
+                        user, Accounts.in(accounts).orElseThrow().sealKey())
+                .with(issued, withoutTls, Optional.empty());
+        secret.getMetadata().setOwnerReferences(List.of());
+        return secret;
+    }
+}
