@@ -3,6 +3,7 @@ const GROUP = 'shardwright.dev/v1alpha1';
 
 export const KINDS = {
     elasticclusters: 'ElasticCluster',
+    elasticusers: 'ElasticUser',
     kibanas: 'Kibana',
     snapshotrepositories: 'SnapshotRepository',
     snapshotschedules: 'SnapshotSchedule',

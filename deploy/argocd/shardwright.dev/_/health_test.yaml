@@ -1,5 +1,17 @@
 tests:
 - healthStatus:
+    status: Healthy
+    message: "Available: Every node accepts the login in the Secret shop"
+  inputPath: testdata/user_ready.yaml
+- healthStatus:
+    status: Progressing
+    message: "WaitingForNodes: Not every node has loaded the login and its roles yet"
+  inputPath: testdata/user_waiting.yaml
+- healthStatus:
+    status: Degraded
+    message: "RoleMissing: spec.roles: Elasticsearch does not have shop-writer"
+  inputPath: testdata/user_stalled.yaml
+- healthStatus:
     status: Progressing
     message: "the operator has not read the resource yet"
   inputPath: testdata/cluster_new.yaml

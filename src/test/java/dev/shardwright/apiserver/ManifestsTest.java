@@ -100,6 +100,8 @@ class ManifestsTest {
                 "delete restores.shardwright.dev",
                 "watch snapshotschedules.shardwright.dev",
                 "patch snapshotschedules.shardwright.dev/status",
+                "watch elasticusers.shardwright.dev",
+                "patch elasticusers.shardwright.dev/status",
                 "watch kibanas.shardwright.dev",
                 "patch kibanas.shardwright.dev/status",
                 "watch indexlifecycles.shardwright.dev",

@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,6 +27,7 @@ final class Diagnostics {
     private static final int LOG_LINES = 400;
 
     private static final List<Class<? extends CustomResource<?, ?>>> KINDS = List.of(
+            ElasticUser.class,
             SnapshotRepository.class,
             Snapshot.class,
             SnapshotSchedule.class,
