@@ -14,6 +14,7 @@ import dev.shardwright.cluster.security.OperatorRole;
 import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.UserNames;
@@ -38,6 +39,7 @@ record ClusterCredentials(
         ChildCaches caches,
         ClusterReferences references,
         CertificateWatch certificates,
+        RoleWatch roleWatch,
         ClusterDirectory directory,
         boolean reload)
         implements ReconcileSteps.CredentialsSource {
@@ -57,7 +59,7 @@ record ClusterCredentials(
                 .keeping(AzureClients.in(seen.statefulSets()));
         Optional<Accounts> accounts =
                 caches.own(Secret.class, cluster, UserNames.accounts(name)).flatMap(Accounts::in);
-        return manager.reconcile(
+        Credentials credentials = manager.reconcile(
                 spec.forCertificates(caches.own(Service.class, cluster, Names.httpService(name))),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
@@ -70,6 +72,10 @@ record ClusterCredentials(
                 loadedCertificates(cluster, seen, accounts, now),
                 reload,
                 now);
+        return RoleChecks.of(cluster.getSpec().auth(), named)
+                .flatMap(checks -> roleWatch.warning(cluster, checks))
+                .map(credentials::withWarning)
+                .orElse(credentials);
     }
 
     /** The users that resources of other kinds have in the file realm. */
@@ -83,6 +89,9 @@ record ClusterCredentials(
         Set<OperatorRole> roles = EnumSet.noneOf(OperatorRole.class);
         if (repositories.any() || references.hasLifecycles(cluster)) {
             roles.add(OperatorRole.SNAPSHOTS);
+        }
+        if (references.hasContents(cluster)) {
+            roles.add(OperatorRole.CONTENT);
         }
         return roles;
     }

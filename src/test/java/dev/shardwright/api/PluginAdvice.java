@@ -1,5 +1,6 @@
 package dev.shardwright.api;
 
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.user.UserReason;
@@ -31,7 +32,10 @@ final class PluginAdvice {
         Stream<String> users = Arrays.stream(UserReason.values())
                 .filter(reason -> reason != UserReason.Rotated)
                 .map(reason -> row("ElasticUser", reason, reason.help()));
-        return Stream.of(clusters, kibanas, users, lifecycles)
+        Stream<String> contents = Arrays.stream(ContentReason.values())
+                .filter(reason -> Set.of("True", "False").contains(reason.status()))
+                .map(reason -> row("ClusterContent", reason, reason.help()));
+        return Stream.of(clusters, kibanas, users, lifecycles, contents)
                 .flatMap(rows -> rows)
                 .collect(Collectors.joining());
     }

@@ -1,13 +1,10 @@
 package dev.shardwright.api;
 
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
-import dev.shardwright.api.snapshot.Migration;
-import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.user.UserReason;
-import io.fabric8.kubernetes.api.model.Event;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,6 +38,7 @@ final class ReasonTables {
         }
         text = replace(text, "IndexLifecycle", tableOfLifecycles());
         text = replace(text, "ElasticUser", tableOfUsers());
+        text = replace(text, "ClusterContent", tableOfContents());
         return replace(text, "Kibana", tableOfKibana());
     }
 
@@ -90,6 +88,14 @@ final class ReasonTables {
     private static String tableOfLifecycles() {
         return "| Ready, kept or event | reason | means | do |\n|---|---|---|---|\n"
                 + Arrays.stream(LifecycleReason.values())
+                        .map(reason -> "| %s | `%s` | %s | %s |\n"
+                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
+                        .collect(Collectors.joining());
+    }
+
+    private static String tableOfContents() {
+        return "| Ready, warning or event | reason | means | do |\n|---|---|---|---|\n"
+                + Arrays.stream(ContentReason.values())
                         .map(reason -> "| %s | `%s` | %s | %s |\n"
                                 .formatted(reason.status(), reason, reason.meaning(), reason.help()))
                         .collect(Collectors.joining());
