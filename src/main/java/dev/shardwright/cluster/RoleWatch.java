@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Asks Elasticsearch in the background whether the roles of a spec work: after they have changed, and then seldom. Only
@@ -116,6 +117,14 @@ final class RoleWatch {
                 .filter(reading -> !reading.answers().isEmpty())
                 .map(reading -> RoleWarning.of(checks, reading::state))
                 .orElseGet(() -> RoleWarning.reported(cluster));
+    }
+
+    /** The state of each role that the spec defines; empty while there is no answer about its current definition. */
+    Map<String, Optional<RoleState>> defined(ResourceID cluster, RoleChecks checks) {
+        Reading last = readings.last(cluster).orElse(Reading.NONE);
+        return checks.roles().stream()
+                .filter(role -> role.definition().isPresent())
+                .collect(Collectors.toMap(Role::name, last::state));
     }
 
     void forget(ResourceID cluster) {

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.security.FileRealm.RealmUser;
 import dev.shardwright.cluster.security.FileRealm.RoleDocument;
 import dev.shardwright.cluster.security.UserFile.Member;
 import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
@@ -82,6 +83,10 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
                     secretName,
                     "names that begin with " + KibanaNames.USER_PREFIX
                             + " are reserved for the users of Kibanas: use another name");
+        }
+        if (UserNames.accountOf(user).isPresent()) {
+            throw InvalidCredentialsException.in(
+                    secretName, "this name is reserved for an ElasticUser: use another name");
         }
         if (user.equals(Credentials.ELASTIC_USER)) {
             throw InvalidCredentialsException.in(
