@@ -31,6 +31,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -85,8 +86,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
     /** A write of the realm, and the first answer of the cluster, cause another reconcile. */
     private Optional<Duration> followRoles(ElasticCluster cluster, ReconcileResult result) {
         ResourceID id = ResourceID.fromResource(cluster);
-        Optional<RoleChecks> checks = RoleChecks.of(
-                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
+        Optional<RoleChecks> checks = roleChecks(cluster, result);
         if (checks.isEmpty() || checks.get().roles().isEmpty()) {
             roles.forget(id);
             return Optional.empty();
@@ -99,6 +99,11 @@ final class ClusterWatches implements ReconcileSteps.Background {
         }
         return SecretData.text(credentials.stored().apply(Names.operatorUser(id.getName())), RoleChecks.PASSWORD)
                 .map(password -> roles.follow(id, checks.get(), new RoleRequests(target(cluster, result), password)));
+    }
+
+    private static Optional<RoleChecks> roleChecks(ElasticCluster cluster, ReconcileResult result) {
+        return RoleChecks.of(
+                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
     }
 
     /** While an upgrade is checked, users change what prevents it, and no event reports that. */
@@ -151,6 +156,9 @@ final class ClusterWatches implements ReconcileSteps.Background {
                 result.seen().pods().size() > target.endpoints().size(),
                 SecretData.text(children.own(Secret.class, cluster, Names.fileRealm(name)), "roles.yml")
                         .orElse(""),
+                roleChecks(cluster, result)
+                        .map(checks -> roles.defined(ResourceID.fromResource(cluster), checks))
+                        .orElse(Map.of()),
                 children.own(Secret.class, cluster, UserNames.accounts(name))
                         .map(accounts -> accounts.getMetadata().getResourceVersion()));
     }

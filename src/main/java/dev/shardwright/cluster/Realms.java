@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.target.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
@@ -21,10 +22,16 @@ public final class Realms {
      * @param target the addresses of the nodes that get requests
      * @param hasOtherNodes whether there are more nodes, which start or are not ready
      * @param roles the stored roles.yml
+     * @param roleStates what Elasticsearch does with its roles; empty for one that was not checked yet
      * @param accountsVersion the resourceVersion of the Secret with the accounts; empty if there is none
      */
     public record Realm(
-            String uid, Target target, boolean hasOtherNodes, String roles, Optional<String> accountsVersion) {}
+            String uid,
+            Target target,
+            boolean hasOtherNodes,
+            String roles,
+            Map<String, Optional<RoleState>> roleStates,
+            Optional<String> accountsVersion) {}
 
     /** Empty if the cluster does not exist, has no StatefulSet, or was not reconciled yet. */
     public Optional<Realm> find(ResourceID cluster) {

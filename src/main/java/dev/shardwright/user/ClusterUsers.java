@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reconciles all ElasticUsers of one cluster together, so that they share writes and requests. A round can stop at any
@@ -55,7 +56,7 @@ final class ClusterUsers implements AutoCloseable {
 
     private String uid = "";
     private AccountStore store;
-    private RoleWatch roles;
+    private RoleCatalog roles;
     private NodeLogins nodes;
     private KeySweep sweep;
     private Optional<SecurityApi> api = Optional.empty();
@@ -118,7 +119,7 @@ final class ClusterUsers implements AutoCloseable {
         if (!uid.equals(cluster.getMetadata().getUid())) {
             uid = cluster.getMetadata().getUid();
             store = new AccountStore(around.objects(), around.random());
-            roles = new RoleWatch();
+            roles = new RoleCatalog();
             nodes = new NodeLogins();
             sweep = new KeySweep();
         }
@@ -181,7 +182,7 @@ final class ClusterUsers implements AutoCloseable {
         /** The accounts are stored first, so that no request to Elasticsearch delays the end of a password. */
         private Duration serve() {
             secrets.forgetOld(now());
-            realm.ifPresent(found -> roles.readFile(found.roles()));
+            realm.ifPresent(found -> roles.read(found, reportedAsMissing()));
             Accounts stored = accounts;
             Optional<Finding> unsaved = update(stored.trust());
             if (realm.isEmpty()) {
@@ -304,6 +305,13 @@ final class ClusterUsers implements AutoCloseable {
             admitted.stream()
                     .filter(user -> !mayRun || account(user).issue().isEmpty())
                     .forEach(user -> reports.write(user, UserReport.notReady(why), Optional.of(account(user))));
+        }
+
+        private Set<String> reportedAsMissing() {
+            return admitted.stream()
+                    .flatMap(user -> Stream.ofNullable(user.getStatus()))
+                    .flatMap(status -> status.missingRoles().stream())
+                    .collect(Collectors.toSet());
         }
 
         private boolean endsSoon(ElasticUser user, UserReport report) {

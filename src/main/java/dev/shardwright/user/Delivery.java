@@ -39,7 +39,7 @@ final class Delivery {
 
     /** What the deliveries of one cluster share. */
     record Means(
-            Realm realm, SecurityApi api, NodeLogins nodes, RoleWatch roles, SecretLookup secrets, String sealKey) {}
+            Realm realm, SecurityApi api, NodeLogins nodes, RoleCatalog roles, SecretLookup secrets, String sealKey) {}
 
     Delivery(Means means, ElasticUser user, Account account, Instant now) {
         this.means = means;
@@ -64,7 +64,7 @@ final class Delivery {
                 .filter(desired -> SecretPatch.isNeeded(desired, stored))
                 .ifPresent(desired -> means.secrets().write(user, desired, stored));
         Optional<Finding> notReady = wanted.filter(this::fitsSpec).isPresent()
-                ? whyNotUsable(wanted.get()).or(this::roleProblem)
+                ? whyNotUsable(wanted.get()).or(this::roleProblem).or(this::uncheckedRoles)
                 : work;
         return new UserReport(notReady, work, roles.missing(account.roles()));
     }
@@ -213,6 +213,16 @@ final class Delivery {
                                 + ". Create each role, or correct its name. If it is in spec.auth.roles of the cluster,"
                                 + " Elasticsearch has dropped it: correct its definition",
                         stalled));
+    }
+
+    /** A user that is ready stays so, for example after a restart of the operator. */
+    private Optional<Finding> uncheckedRoles() {
+        return Optional.of(means.roles().unchecked(account.roles()))
+                .filter(unchecked -> !unchecked.isEmpty() && !UserReport.wasReady(user))
+                .map(unchecked -> Finding.waiting(
+                        UserReason.WaitingForNodes,
+                        "Every node accepts the login. In up to two minutes, the operator checks whether Elasticsearch"
+                                + " accepts the definition of " + ShortList.of(unchecked)));
     }
 
     private static Finding noAnswer(String message) {

@@ -81,6 +81,14 @@ class ElasticUserApiServerTest extends OperatorTest {
         Secret restored = client.resource(RestoredSecret.of(user("shop"), secret(ACCOUNTS)))
                 .create();
 
+        becomes("shop", "Stalled", "True Rejected"); // this API server has the rule of OpenShift for owners
+        assertThat(Conditions.find(user("shop"), "Stalled").orElseThrow().getMessage())
+                .contains("deploy/namespaced/adopt-orphans");
+        server.kubectl("apply", "-n", namespace, "-k", "deploy/namespaced/adopt-orphans");
+        server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "delete", Secret.class, namespace);
+        stop();
+        startOperator();
+
         patiently().until(() -> Ownership.by(user("shop"), secret("shop")));
 
         assertThat(NamedSecrets.text(secret("shop")))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.cluster.ApplicationTrust;
+import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +259,29 @@ class PasswordTest {
         assertThat(world.state("data/locked", "Stalled")).isEqualTo("True Rejected");
         world.authorities = List.of(UserWorld.pem("next") + UserWorld.pem("first"));
         assertThat(isDistributed()).as("another order needs no new wait").isTrue();
+    }
+
+    @Test
+    void aRoleThatElasticsearchHasDroppedIsNamedAlsoAfterARestartOfTheOperator() {
+        world.fileRoles.put("shop", "monitr");
+        world.roleStates.put("shop", Optional.empty());
+        world.apply(SHOP, "roles: [writer, shop]");
+        world.pass(TWO_MINUTES);
+        assertThat(world.state(SHOP, "Ready")).isEqualTo("False WaitingForNodes");
+        assertThat(world.acceptingNodes(world.login(SHOP))).isEqualTo(3);
+
+        world.roleStates.put("shop", Optional.of(new RoleState.Absent()));
+        world.pass(Duration.ofMinutes(3));
+        assertThat(world.condition(SHOP, "Stalled").getMessage()).contains("does not have shop.");
+        world.roleStates.put("shop", Optional.empty());
+        world.restartOperator();
+        world.pass(Duration.ofSeconds(30));
+        assertThat(world.state(SHOP, "Stalled")).isEqualTo("True RoleMissing");
+
+        world.roleStates.put("shop", Optional.of(new RoleState.Effective()));
+        world.pass(Duration.ofSeconds(30));
+
+        assertThat(world.state(SHOP, "Ready")).isEqualTo("True Available");
     }
 
     private boolean isDistributed() {

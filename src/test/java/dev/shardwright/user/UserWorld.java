@@ -8,6 +8,7 @@ import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.cluster.users.Accounts;
+import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.Ownership;
@@ -46,6 +47,7 @@ final class UserWorld {
     final FakeUserObjects objects = new FakeUserObjects(this::write);
     final FakeSecurity security = new FakeSecurity(() -> now, this::write);
     final Map<String, String> fileRoles = new TreeMap<>(Map.of("shardwright_operator", "manage"));
+    final Map<String, Optional<RoleState>> roleStates = new HashMap<>();
     List<String> authorities = List.of(pem("first"));
     boolean paused;
     boolean hasOtherNodes;
@@ -148,6 +150,7 @@ final class UserWorld {
     }
 
     void pass(Duration time) {
+        realm.flatMap(known -> objects.cluster).ifPresent(this::reconcileCluster);
         for (Instant end = now.plus(time); now.isBefore(end); now = now.plusSeconds(1)) {
             work();
             mounts.forEach(this::sendRequests);
@@ -175,6 +178,7 @@ final class UserWorld {
                 fileRoles.entrySet().stream()
                         .map(role -> role.getKey() + ": {cluster: [" + role.getValue() + "]}\n")
                         .collect(Collectors.joining()),
+                Map.copyOf(roleStates),
                 stored.map(secret -> secret.getMetadata().getResourceVersion())));
         if (next.equals(realm)) {
             return;

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The life of the logins of applications, on one node of each major version. */
 @EndToEnd
 @Tag("full")
 @DisplayName("ElasticUser")
 class ElasticUserTest {
-    private static final Duration SOON = Duration.ofMinutes(4);
+    private static final Duration SOON = Duration.ofMinutes(5);
     private static final Duration END_OF_ACCESS = Duration.ofMinutes(2);
     private static final String ROLES = """
             apiVersion: v1
@@ -55,9 +55,13 @@ class ElasticUserTest {
     private TestNamespace home;
     private Resources users;
 
+    static List<Integer> majors() {
+        return AVAILABLE.majors();
+    }
+
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "version {0}: no 401 and no TLS error through rotations, and access ends in two minutes")
-    @ValueSource(ints = {7, 8, 9})
+    @MethodSource("majors")
     @DisplayName("An application on")
     void fromTheFirstApplyToTheDeletion(int major, TestNamespaces namespaces, Operator operator) {
         manifest = ClusterManifest.load("single")

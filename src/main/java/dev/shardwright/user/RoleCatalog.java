@@ -3,7 +3,9 @@ package dev.shardwright.user;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.security.RoleDigest;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import java.time.Duration;
@@ -16,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Keeps the {@link KnownRoles} of one cluster current, with one request for the roles of all users. */
-final class RoleWatch {
+final class RoleCatalog {
     /** A role of a ClusterContent can come a moment after its user. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -27,6 +29,7 @@ final class RoleWatch {
     private final Map<String, Instant> missingSince = new HashMap<>();
     private KnownRoles known = new KnownRoles(Optional.empty(), Set.of(), Optional.empty());
     private Optional<String> file = Optional.empty();
+    private Map<String, Optional<RoleState>> states = Map.of();
     private Optional<String> failure = Optional.empty();
     private Instant asked = Instant.MIN;
 
@@ -46,11 +49,31 @@ final class RoleWatch {
                         !missingSince.getOrDefault(role, now).plus(PATIENCE).isAfter(now));
     }
 
-    void readFile(String yaml) {
-        if (!file.equals(Optional.of(yaml))) {
-            file = Optional.of(yaml);
-            known = new KnownRoles(digests(yaml), Set.of(), known.inApi());
-        }
+    /**
+     * Takes the roles of the file realm.
+     *
+     * @param reported the roles that statuses name as missing. After a restart of the operator, they stay missing until
+     *     Elasticsearch was asked again
+     */
+    void read(Realm realm, Set<String> reported) {
+        Optional<Map<String, String>> inFile =
+                file.equals(Optional.of(realm.roles())) ? known.inFile() : digests(realm.roles());
+        file = Optional.of(realm.roles());
+        states = realm.roleStates();
+        Set<String> dropped = states.entrySet().stream()
+                .filter(role -> role.getValue()
+                        .map(state -> !(state instanceof RoleState.Effective))
+                        .orElseGet(() -> reported.contains(role.getKey())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        known = new KnownRoles(inFile, dropped, known.inApi());
+    }
+
+    /** Those of these roles that are in the file, and of which it is not known yet whether Elasticsearch uses them. */
+    List<String> unchecked(List<String> roles) {
+        return roles.stream()
+                .filter(role -> states.containsKey(role) && states.get(role).isEmpty())
+                .toList();
     }
 
     /** Asks Elasticsearch if that is due. After a failure, the last answer stays. */
