@@ -10,6 +10,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.user.UserReason;
 import dev.shardwright.kubernetes.status.DeploymentHealth;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,6 +118,7 @@ class ArgoCdTest {
                         ConditionReason.values(),
                         SnapshotReason.values(),
                         KibanaReason.values(),
+                        UserReason.values(),
                         LifecycleReason.values())
                 .flatMap(Arrays::stream)
                 .map(Enum::name)
