@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,6 +134,8 @@ final class ClusterUsers implements AutoCloseable {
         api.ifPresent(SecurityApi::close);
     }
 
+    private record Result(ElasticUser user, UserReport report) {}
+
     private final class Round {
         private final ElasticCluster cluster;
         private final Optional<Realm> realm;
@@ -200,17 +202,17 @@ final class ClusterUsers implements AutoCloseable {
             nodes.begin(realm.get().target().endpoints());
             Delivery.Means means =
                     new Delivery.Means(realm.get(), connection, nodes, roles, secrets, accounts.sealKey());
-            Map<ElasticUser, UserReport> results =
-                    deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
+            List<Result> results = deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
             if (unsaved.isEmpty()) {
                 update(trust(results));
             }
             if (store.exists()) {
                 sweep.run(connection, cluster, accounts.byName(), now()).ifPresent(this::doubtKeysBesides);
             }
-            results.forEach((user, report) -> reports.write(user, report, Optional.of(account(user))));
+            results.forEach(
+                    result -> reports.write(result.user(), result.report(), Optional.of(account(result.user()))));
             boolean busy = results.size() < admitted.size()
-                    || results.entrySet().stream().anyMatch(result -> endsSoon(result.getKey(), result.getValue()));
+                    || results.stream().anyMatch(result -> endsSoon(result.user(), result.report()));
             return busy ? SOON : Collections.min(List.of(IDLE, sweep.pause(now())));
         }
 
@@ -261,25 +263,24 @@ final class ClusterUsers implements AutoCloseable {
             return new ApplicationSecret(user, accounts.sealKey()).read(secrets.find(user, now()));
         }
 
-        private Map<ElasticUser, UserReport> deliver(
-                Delivery.Means means, Function<ElasticUser, Optional<Finding>> obstacle) {
-            Map<ElasticUser, UserReport> results = new IdentityHashMap<>();
+        private List<Result> deliver(Delivery.Means means, Function<ElasticUser, Optional<Finding>> obstacle) {
+            List<Result> results = new ArrayList<>();
             Instant end = now().plus(LONGEST_ROUND);
             while (results.size() < admitted.size() && now().isBefore(end)) {
                 resume %= admitted.size();
                 ElasticUser user = admitted.get(resume++);
-                results.put(
+                results.add(new Result(
                         user,
                         obstacle.apply(user)
                                 .map(UserReport::notReady)
                                 .orElseGet(() ->
-                                        reports.attempt(user, new Delivery(means, user, account(user), now())::run)));
+                                        reports.attempt(user, new Delivery(means, user, account(user), now())::run))));
             }
             return results;
         }
 
         /** A Secret that the API server refuses must not stop the cluster's replacement of its authorities. */
-        private Optional<Distributed> trust(Map<ElasticUser, UserReport> results) {
+        private Optional<Distributed> trust(List<Result> results) {
             String digest = ApplicationTrust.digest(realm.orElseThrow().target());
             boolean distributed = results.size() == admitted.size() && !reports.isWriteOpen();
             return distributed && !accounts.trust().map(Distributed::digest).equals(Optional.of(digest))

@@ -49,9 +49,10 @@ public final class HttpSecurity implements SecurityApi {
     private record Created(String encoded) {}
 
     private record Page(int count, Optional<List<Key>> apiKeys) {
-        Page {
-            MalformedAnswerException.require(
-                    apiKeys.map(List::size).orElse(0) == count, "the number of API keys differs from its count");
+        List<Key> keys() {
+            List<Key> keys = apiKeys.orElse(List.of());
+            MalformedAnswerException.require(keys.size() == count, "the number of API keys differs from its count");
+            return keys;
         }
     }
 
@@ -134,9 +135,7 @@ public final class HttpSecurity implements SecurityApi {
         filter.addObject().putObject("term").put("invalidated", false);
         body.putArray("sort").add("creation").add("_doc");
         after.ifPresent(sort -> body.set("search_after", sort));
-        Request<List<Key>> request =
-                Request.post(QUERY, Optional.of(body.toString()), Page.class, page -> page.apiKeys()
-                        .orElse(List.of()));
+        Request<List<Key>> request = Request.post(QUERY, Optional.of(body.toString()), Page.class, Page::keys);
         return Outcome.then(client.ask(request.refusable()), page -> {
             page.forEach(key -> found.add(key.info()));
             return page.size() < PAGE || found.size() >= MOST_KEYS
