@@ -3,6 +3,7 @@ package dev.shardwright.api;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.user.UserReason;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
@@ -28,10 +29,13 @@ final class PluginAdvice {
         Stream<String> lifecycles = Arrays.stream(LifecycleReason.values())
                 .filter(reason -> Set.of("True", "False").contains(reason.status()))
                 .map(reason -> row("IndexLifecycle", reason, reason.help()));
+        Stream<String> users = Arrays.stream(UserReason.values())
+                .filter(reason -> reason != UserReason.Rotated)
+                .map(reason -> row("ElasticUser", reason, reason.help()));
         Stream<String> contents = Arrays.stream(ContentReason.values())
                 .filter(reason -> Set.of("True", "False").contains(reason.status()))
                 .map(reason -> row("ClusterContent", reason, reason.help()));
-        return Stream.of(clusters, kibanas, lifecycles, contents)
+        return Stream.of(clusters, kibanas, users, lifecycles, contents)
                 .flatMap(rows -> rows)
                 .collect(Collectors.joining());
     }

@@ -4,6 +4,7 @@ import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.user.UserReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ final class ReasonTables {
             text = replace(text, "snapshots: " + condition, table(condition));
         }
         text = replace(text, "IndexLifecycle", tableOfLifecycles());
+        text = replace(text, "ElasticUser", tableOfUsers());
         text = replace(text, "ClusterContent", tableOfContents());
         return replace(text, "Kibana", tableOfKibana());
     }
@@ -62,6 +64,14 @@ final class ReasonTables {
         return "| " + type + " | reason | means | do |\n|---|---|---|---|\n"
                 + Arrays.stream(ConditionReason.values())
                         .filter(reason -> reason.isOf(type))
+                        .map(reason -> "| %s | `%s` | %s | %s |\n"
+                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
+                        .collect(Collectors.joining());
+    }
+
+    private static String tableOfUsers() {
+        return "| Ready or event | reason | means | do |\n|---|---|---|---|\n"
+                + Arrays.stream(UserReason.values())
                         .map(reason -> "| %s | `%s` | %s | %s |\n"
                                 .formatted(reason.status(), reason, reason.meaning(), reason.help()))
                         .collect(Collectors.joining());
