@@ -3,6 +3,7 @@ kind: Kustomization
 resources:
   - clustercontents.shardwright.dev.yaml
   - elasticclusters.shardwright.dev.yaml
+  - elasticusers.shardwright.dev.yaml
   - indexlifecycles.shardwright.dev.yaml
   - kibanas.shardwright.dev.yaml
   - migrations.shardwright.dev.yaml

@@ -16,7 +16,9 @@ import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.RoleChecks;
+import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -59,15 +61,20 @@ record ClusterCredentials(
                         named,
                         caches.own(Secret.class, cluster, Names.secureSettings(name)))
                 .keeping(AzureClients.in(seen.statefulSets()));
+        Optional<Accounts> accounts =
+                caches.own(Secret.class, cluster, UserNames.accounts(name)).flatMap(Accounts::in);
         Credentials credentials = manager.reconcile(
                 spec.forCertificates(service -> caches.own(Service.class, cluster, service)),
                 secret -> caches.get(Secret.class, namespace, secret),
                 named,
                 configMap -> configMaps.getOrDefault(configMap, Optional.empty()),
                 repositories,
-                new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
+                ApplicationLogins.add(
+                        new RealmAdditions(logins(cluster, named), operatorRoles(cluster, repositories)),
+                        cluster,
+                        accounts),
                 seen.versions(),
-                loadedCertificates(cluster, seen, now),
+                loadedCertificates(cluster, seen, accounts, now),
                 reload,
                 now);
         Credentials checked = KibanaTrust.beforeRequiringCertificates(
@@ -104,12 +111,16 @@ record ClusterCredentials(
 
     /** What the nodes and the Kibanas have loaded; empty if nothing is known. */
     private Optional<Map<String, Set<String>>> loadedCertificates(
-            ElasticCluster cluster, Observation seen, Instant now) {
+            ElasticCluster cluster, Observation seen, Optional<Accounts> accounts, Instant now) {
         String name = cluster.getMetadata().getName();
         return certificates
                 .loaded(ResourceID.fromResource(cluster), RunningNode.of(name, seen.pods()))
                 .flatMap(loaded -> directory
                         .find(cluster.getMetadata().getNamespace(), name)
-                        .map(entry -> KibanaTrust.with(references.kibanas(cluster), entry.target(), loaded, now)));
+                        .map(entry -> KibanaTrust.with(
+                                references.kibanas(cluster),
+                                entry.target(),
+                                ApplicationTrust.with(accounts, entry.target(), loaded, now),
+                                now)));
     }
 }

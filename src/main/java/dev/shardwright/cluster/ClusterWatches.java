@@ -22,6 +22,7 @@ import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.upgrade.UpgradeFactsReader;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -30,6 +31,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -84,8 +86,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
     /** A write of the realm, and the first answer of the cluster, cause another reconcile. */
     private Optional<Duration> followRoles(ElasticCluster cluster, ReconcileResult result) {
         ResourceID id = ResourceID.fromResource(cluster);
-        Optional<RoleChecks> checks = RoleChecks.of(
-                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
+        Optional<RoleChecks> checks = roleChecks(cluster, result);
         if (checks.isEmpty() || checks.get().roles().isEmpty()) {
             roles.forget(id);
             return Optional.empty();
@@ -98,6 +99,11 @@ final class ClusterWatches implements ReconcileSteps.Background {
         }
         return SecretData.text(credentials.stored().apply(Names.operatorUser(id.getName())), RoleChecks.PASSWORD)
                 .map(password -> roles.follow(id, checks.get(), new RoleRequests(target(cluster, result), password)));
+    }
+
+    private static Optional<RoleChecks> roleChecks(ElasticCluster cluster, ReconcileResult result) {
+        return RoleChecks.of(
+                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
     }
 
     /** While an upgrade is checked, users change what prevents it, and no event reports that. */
@@ -118,6 +124,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
         upgrades.forget(id);
         roles.forget(id);
         directory.forget(id);
+        directory.realms().forget(id);
     }
 
     private void followElasticsearch(ElasticCluster cluster, ReconcileResult result, PollMode mode) {
@@ -136,8 +143,24 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
                             target));
+            directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target, mode);
         }
+    }
+
+    private Realms.Realm realm(ElasticCluster cluster, ReconcileResult result, Target target) {
+        String name = cluster.getMetadata().getName();
+        return new Realms.Realm(
+                cluster.getMetadata().getUid(),
+                target,
+                result.seen().pods().size() > target.endpoints().size(),
+                SecretData.text(children.own(Secret.class, cluster, Names.fileRealm(name)), "roles.yml")
+                        .orElse(""),
+                roleChecks(cluster, result)
+                        .map(checks -> roles.defined(ResourceID.fromResource(cluster), checks))
+                        .orElse(Map.of()),
+                children.own(Secret.class, cluster, UserNames.accounts(name))
+                        .map(accounts -> accounts.getMetadata().getResourceVersion()));
     }
 
     /** The addresses and credentials for requests to a cluster. */

@@ -69,7 +69,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
                     case Pipeline -> Request.put(path + PATIENT, body);
                     case ComponentTemplate, IndexTemplate -> Request.put(path + PATIENT + "&create=" + isNew, body);
                     case Role, RoleMapping ->
-                        Request.post(path, Optional.of(body.toString()), ObjectNode.class, ContentJson::stored);
+                        Request.post(path, body.toString(), ObjectNode.class, ContentJson::stored);
                 };
         return client.askRefusable(Kind.SLOW, request, name);
     }
