@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /** Runs a takeover in the Kubernetes cluster of the user's kubeconfig. */
 public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
     /** The libraries warn about each port-forward that ends with its pod. Without a reference, the level is lost. */
-    private static final List<Logger> LIBRARIES = Stream.of("io.fabric8", "io.vertx", "io.netty", "java", "javax", "jdk")
+    private static final List<Logger> LIBRARIES = Stream.of(
+                    "io.fabric8", "io.vertx", "io.netty", "java", "javax", "jdk")
             .map(Logger::getLogger)
             .toList();
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.preflight.ChoicesBuilder;
-import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -254,8 +254,8 @@ class PreflightTest {
                         "spec.clusterName must be shop",
                         "].replicas",
                         "].roles",
-"].storage.size",
-"spec.placement.zoneKey",
+                        "].storage.size",
+                        "spec.placement.zoneKey",
                         "].storage.storageClassName");
     }
 

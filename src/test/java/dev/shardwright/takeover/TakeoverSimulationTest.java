@@ -44,6 +44,9 @@ class TakeoverSimulationTest {
         assertMoved(world);
         assertThat(world.nodes.copiedInFull).isEmpty();
 
+        assertThat(world.output().lines().filter(line -> line.contains("kubectl")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("kubectl -n " + Fixture.NAMESPACE + " "));
         int writes = world.writes;
         assertThat(world.forwards()).isEqualTo(Ending.DONE);
         assertThat(world.backwards()).isEqualTo(Ending.REFUSED);
@@ -307,7 +310,10 @@ class TakeoverSimulationTest {
 
     private static void assertMoved(World world) {
         world.settle();
-        assertThat(world.nodes.running()).as(world::output).hasSize(world.nodes.roles.size()).allMatch(FakeNodes::isNew);
+        assertThat(world.nodes.running())
+                .as(world::output)
+                .hasSize(world.nodes.roles.size())
+                .allMatch(FakeNodes::isNew);
         assertThat(world.api.all(Kind.CLUSTER)).singleElement().satisfies(cluster -> {
             assertThat(cluster.at("/spec").has("takeover")).isFalse();
             assertThat(cluster.at("/spec").has("transport")).isFalse();

@@ -75,11 +75,13 @@ final class World implements Time {
         fixture.objects().forEach(api::put);
         controllers.all().forEach(Runnable::run);
         for (KubeObject pod : api.all(Kind.POD)) {
-            List<String> roles = switch (fixture) {
-                case ECK, ELASTIC_CHART -> List.of("master", "data");
-                case TWO_RELEASES -> pod.name().contains("master") ? List.of("master", "data") : List.of("data");
-                case BITNAMI -> List.of(pod.labels().get("app.kubernetes.io/component"));
-            };
+            List<String> roles =
+                    switch (fixture) {
+                        case ECK, ELASTIC_CHART -> List.of("master", "data");
+                        case TWO_RELEASES ->
+                            pod.name().contains("master") ? List.of("master", "data") : List.of("data");
+                        case BITNAMI -> List.of(pod.labels().get("app.kubernetes.io/component"));
+                    };
             nodes.roles.put(pod.text("/status/mounted"), roles);
         }
         api.find(Kind.ECK, "shop").ifPresent(resource -> {

@@ -15,13 +15,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /**
  * A running cluster of another owner, on the newest version. Neither ECK nor Helm runs: only their objects exist.
@@ -137,9 +133,14 @@ public final class SourceCluster implements AutoCloseable {
                     {"settings": {"number_of_shards": 2, "number_of_replicas": 1}}""");
             api.index(index, DOCUMENTS);
             Waiting.until("current retention leases of " + index, Duration.ofMinutes(3), () -> "", () -> {
-                JsonNode shards = api.get("/" + index + "/_stats/docs?level=shards").path("indices").path(index).path("shards");
+                JsonNode shards = api.get("/" + index + "/_stats/docs?level=shards")
+                        .path("indices")
+                        .path(index)
+                        .path("shards");
                 return shards.findValues("retaining_seq_no").size() == 8
-                        && shards.valueStream().flatMap(JsonNode::valueStream).allMatch(SourceCluster::hasCurrentLeases);
+                        && shards.valueStream()
+                                .flatMap(JsonNode::valueStream)
+                                .allMatch(SourceCluster::hasCurrentLeases);
             });
         }
     }

@@ -67,7 +67,10 @@ public record TakeoverProcess(TestNamespace namespace, String... usual) {
                     }
                 }
                 int exitCode = process.waitFor();
- return new Result(exitCode, output.toString(), Duration.between(began, Instant.now()).toMillis() / 1000.0);
+                return new Result(
+                        exitCode,
+                        output.toString(),
+                        Duration.between(began, Instant.now()).toMillis() / 1000.0);
             } finally {
                 process.destroyForcibly();
             }

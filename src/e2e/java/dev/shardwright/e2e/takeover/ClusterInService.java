@@ -54,7 +54,10 @@ record ClusterInService(
                 "voters",
                 api.get("/_cluster/state/metadata?filter_path=metadata.cluster_coordination")
                         .at("/metadata/cluster_coordination/last_committed_config")
-                        .valueStream().map(JsonNode::asText).sorted().toList(),
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .sorted()
+                        .toList(),
                 "API keys",
                 source.hasSecurity() ? api.get("/_security/api_key").findValuesAsText("id") : List.of());
     }
@@ -86,7 +89,8 @@ record ClusterInService(
         api.send("POST", "/" + INDEX + "/_refresh", null);
         assertThat(api.count(INDEX)).isGreaterThan(SourceCluster.DOCUMENTS);
         assertThat(api.get("/_nodes/shutdown").path("nodes")).isEmpty();
-        assertThat(api.get("/_cluster/settings?flat_settings=true").toString()).doesNotContain("allocation.enable", "shardwright");
+        assertThat(api.get("/_cluster/settings?flat_settings=true").toString())
+                .doesNotContain("allocation.enable", "shardwright");
         if (source.hasSecurity()) {
             assertLogsIn("clerk", PASSWORD);
         }

@@ -43,9 +43,14 @@ class EckTakeoverTest {
             TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes");
             takeover.killAt("Remove the registered restart of shop-default-0");
             Cluster moving = namespace.cluster("shop");
-            Waiting.until("the status to count the nodes of both sides", Duration.ofMinutes(2), moving::progress, () -> moving.condition("Ready")
-                    .filter(ready -> ready.getMessage().contains("1 node has moved, and the cluster has 2 of the old owner"))
-                    .isPresent());
+            Waiting.until(
+                    "the status to count the nodes of both sides",
+                    Duration.ofMinutes(2),
+                    moving::progress,
+                    () -> moving.condition("Ready")
+                            .filter(ready -> ready.getMessage()
+                                    .contains("1 node has moved, and the cluster has 2 of the old owner"))
+                            .isPresent());
             takeover.succeed("--rollback");
             assertThat(old.pods()).hasSize(3);
             try (Elastic api = old.elastic()) {

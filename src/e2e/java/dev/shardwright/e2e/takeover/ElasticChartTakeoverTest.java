@@ -23,7 +23,8 @@ class ElasticChartTakeoverTest {
     private static final String PASSWORD = "password-of-kibana";
 
     @Test
-    @DisplayName("all nodes move while an application works, built-in users keep their passwords, and the nodes restart afterwards")
+    @DisplayName(
+            "all nodes move while an application works, built-in users keep their passwords, and the nodes restart afterwards")
     void movesWhileAvailable(TestNamespaces namespaces, Figures figures) {
         TestNamespace namespace = namespaces.open("from-chart");
         try (SourceCluster old = SourceCluster.start(namespace, Source.ELASTIC_CHART)) {
@@ -33,7 +34,8 @@ class ElasticChartTakeoverTest {
             ClusterInService before = ClusterInService.of(namespace, Source.ELASTIC_CHART, old);
             String authority = namespace.secret("elasticsearch-master-certs", "ca.crt");
 
-            TakeoverProcess.Result moved = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes").succeed();
+            TakeoverProcess.Result moved =
+                    new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes").succeed();
 
             Cluster cluster = before.awaitMoved();
             try (Elastic api = old.elastic()) {

@@ -75,7 +75,13 @@ public final class Outline {
                 + node.on(to).claim();
     }
 
+    /** The start of a command for the user. It names the namespace, because that of the context can be another one. */
+    private static String kubectl(TakeoverRecord record) {
+        return "kubectl -n " + record.resource().at("/metadata/namespace").asText();
+    }
+
     static String afterwards(TakeoverRecord record) {
+        String delete = "  " + kubectl(record) + " delete ";
         String sets = record.nodes().stream()
                 .map(node -> node.before().statefulSet())
                 .distinct()
@@ -85,20 +91,20 @@ public final class Outline {
                 .map(node -> node.before().claim())
                 .collect(Collectors.joining(" "));
         String removal = record.sourceKind() == SourceKind.ECK
-                ? "  kubectl delete elasticsearch " + record.sourceName() + "\n"
-                : "  kubectl delete statefulset " + sets + "\n"
-                        + "  kubectl delete secret -l owner=helm,name=RELEASE   # not helm uninstall: it deletes the Services and Secrets that clients use\n";
+                ? delete + "elasticsearch " + record.sourceName() + "\n"
+                : delete + "statefulset " + sets + "\n" + delete
+                        + "secret -l owner=helm,name=RELEASE   # not helm uninstall: it deletes the Services and Secrets that clients use\n";
         return "The takeover is finished: the operator runs ElasticCluster " + record.cluster() + ".\n"
                 + "takeover --print-resource shows it for your repository. The volumes keep the reclaim policy Retain.\n"
                 + "The old objects have no pods and no volumes. Remove them, in this order:\n" + removal
-                + "  kubectl delete pvc --ignore-not-found " + claims;
+                + delete + "pvc --ignore-not-found " + claims;
     }
 
     public static String afterRollback(TakeoverRecord record) {
         return "All nodes run with " + record.sourceKind() + " again. The volumes keep the reclaim policy Retain."
                 + (record.sourceKind() == SourceKind.ECK
-                        ? "\nLet ECK manage them again: kubectl annotate elasticsearch " + record.sourceName()
-                                + " eck.k8s.elastic.co/managed-"
+                        ? "\nLet ECK manage them again: " + kubectl(record) + " annotate elasticsearch "
+                                + record.sourceName() + " eck.k8s.elastic.co/managed-"
                         : "");
     }
 }

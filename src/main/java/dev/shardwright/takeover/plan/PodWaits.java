@@ -23,6 +23,7 @@ final class PodWaits {
                     "the pod " + name + " to be created" + (side == Side.NEW ? Preparation.stalled(s) : ""));
         }
         KubeObject pod = found.get();
+        String kubectl = "kubectl -n " + s.namespace().name();
         for (String list : List.of("/status/initContainerStatuses", "/status/containerStatuses")) {
             for (JsonNode container : pod.at(list)) {
                 String reason = container.at("/state/waiting/reason").asText();
@@ -30,7 +31,8 @@ final class PodWaits {
                         || (reason.equals("CrashLoopBackOff")
                                 && container.path("restartCount").asInt() >= CRASHES)) {
                     return new Step.Blocked("The pod " + name + " does not start: " + reason
-                            + ". See kubectl describe pod " + name + " and kubectl logs " + name + " -c "
+                            + ". See " + kubectl + " describe pod " + name + " and " + kubectl + " logs " + name
+                            + " -c "
                             + container.path("name").asText() + ".");
                 }
             }

@@ -94,12 +94,14 @@ final class ResourceChecks {
     private static void zones(Survey survey, ElasticClusterSpec spec, Findings findings) {
         List<String> without = survey.pods().stream()
                 .flatMap(pod -> survey.member(pod).stream())
-                .filter(member -> Roles.holdShards(member.roles()) && !member.attributes().containsKey(Awareness.ZONE))
+                .filter(member ->
+                        Roles.holdShards(member.roles()) && !member.attributes().containsKey(Awareness.ZONE))
                 .map(ClusterView.Member::name)
                 .toList();
         if (survey.isRolling() && spec.placement().zoneKey() != null && !without.isEmpty()) {
-            findings.obstacle("spec.placement.zoneKey: the nodes " + ShortList.of(without)
-                    + " have no attribute zone, so they could keep no shard. Set the field after the takeover, or use --full-stop.");
+            findings.obstacle(
+                    "spec.placement.zoneKey: the nodes " + ShortList.of(without)
+                            + " have no attribute zone, so they could keep no shard. Set the field after the takeover, or use --full-stop.");
         }
     }
 
