@@ -100,6 +100,10 @@ final class Moving {
             if (step instanceof Step.Wait || step instanceof Step.Blocked || step instanceof Step.Finished) {
                 return step;
             }
+            // Another run may have registered this restart after the pods were read, and be about to stop the node.
+            if (step instanceof Step.ForgetShutdown && !plan().step().equals(step)) {
+                return new Step.Wait("a current observation");
+            }
             boolean current = observer.kubernetes()
                     .get(Kind.CONFIG_MAP, TakeoverRecord.name(begun.cluster()))
                     .map(Moving::version)

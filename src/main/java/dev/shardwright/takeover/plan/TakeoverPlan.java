@@ -22,7 +22,8 @@ public final class TakeoverPlan {
                         .orElseGet(() -> enter(
                                 s,
                                 Phase.CLEANING_UP,
-                                "All nodes have moved. From here on, the direction cannot change"));
+                                "All nodes have moved" + (s.to() == Side.OLD ? " back" : "")
+                                        + ". From here on, the direction cannot change"));
             case CLEANING_UP -> Cleanup.next(s);
             case FINISHED -> new Step.Finished(Outline.afterwards(s.record()));
         };

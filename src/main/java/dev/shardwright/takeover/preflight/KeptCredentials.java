@@ -50,6 +50,8 @@ final class KeptCredentials {
             "configMapKeyRef",
             Kind.CONFIG_MAP);
 
+    private static final String KEPT = "-kept-";
+
     private final Survey survey;
     private final ObjectNode spec;
     private final String cluster;
@@ -270,9 +272,10 @@ final class KeptCredentials {
     /** A resource from --print-resource already names the copy. */
     private void copyReferenced(ObjectNode reference, String field, Kind kind) {
         String name = reference.path(field).asText();
-        String prefix = cluster + "-kept-";
-        Optional<KubeObject> original =
-                survey.namespace().get(kind, name.startsWith(prefix) ? name.substring(prefix.length()) : name);
+        String prefix = cluster + KEPT;
+        Optional<KubeObject> original = name.startsWith(prefix)
+                ? survey.namespace().get(kind, name.substring(prefix.length()))
+                : survey.namespace().get(kind, name).or(() -> originalBeforeRenaming(kind, name));
         if (name.isEmpty() || copies.containsKey(kind + " " + name)) {
             return;
         }
@@ -285,6 +288,12 @@ final class KeptCredentials {
             findings.obstacle("The ElasticCluster names " + kind + " " + name
                     + ", which does not exist. Create it, or change the resource with --file.");
         }
+    }
+
+    /** The user may have given the printed resource another name. */
+    private Optional<KubeObject> originalBeforeRenaming(Kind kind, String copy) {
+        int mark = copy.indexOf(KEPT);
+        return mark < 0 ? Optional.empty() : survey.namespace().get(kind, copy.substring(mark + KEPT.length()));
     }
 
     private KubeObject secret(String name) {
