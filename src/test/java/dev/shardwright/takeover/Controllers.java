@@ -37,8 +37,10 @@ record Controllers(FakeKubernetes api) {
     private void operator() {
         for (KubeObject cluster : api.operatorRuns ? api.all(Kind.CLUSTER) : List.<KubeObject>of()) {
             String name = cluster.name();
-            create(owned(KubeObject.of(Kind.SECRET, Names.transportAuthority(name), Map.of()), cluster)
-                    .withData("ca.crt", Fixture.NEW_AUTHORITY.certificatePem()));
+            if (!cluster.at("/spec/transport/trustedCAs").isEmpty()) {
+                create(owned(KubeObject.of(Kind.SECRET, Names.transportAuthority(name), Map.of()), cluster)
+                        .withData("ca.crt", Fixture.NEW_AUTHORITY.certificatePem()));
+            }
             create(owned(KubeObject.of(Kind.SECRET, Names.elasticUser(name), Map.of()), cluster)
                     .withData("password", "generated"));
             for (JsonNode pool : cluster.at("/spec/nodePools")) {

@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs the command takeover in a process of its own, as a user does. */
-public record TakeoverProcess(TestNamespace namespace, String... usual) {
+public record TakeoverProcess(TestNamespace namespace, List<String> usual) {
+    public TakeoverProcess(TestNamespace namespace, String... usual) {
+        this(namespace, List.of(usual));
+    }
+
     public record Result(int exitCode, String output, double seconds) {}
 
     public Result run(String... options) {
@@ -50,7 +54,7 @@ public record TakeoverProcess(TestNamespace namespace, String... usual) {
                 "6"));
         Optional.ofNullable(System.getProperty("kubeconfig"))
                 .ifPresent(file -> command.addAll(List.of("--kubeconfig", file)));
-        command.addAll(List.of(usual));
+        command.addAll(usual);
         command.addAll(List.of(options));
         Instant began = Instant.now();
         try {

@@ -21,11 +21,9 @@ public final class Preparation {
         }
         boolean begun = record.nodes().stream().anyMatch(node -> !s.isWanted(Side.OLD, node));
         KubeObject cluster = s.cluster().get();
-        boolean prepared = cluster.isObserved()
-                && stalled(s).isEmpty()
-                && OldNodes.published(s)
-                        .filter(pem -> !PemBlocks.of(pem).isEmpty())
-                        .isPresent();
+        // The operator publishes it only for a cluster that trusts others, as in a rolling takeover.
+        boolean hasAuthority = !PemBlocks.of(OldNodes.published(s).orElse("")).isEmpty();
+        boolean prepared = cluster.isObserved() && stalled(s).isEmpty() && (record.fullStop() || hasAuthority);
         if (!begun && !prepared) {
             return Optional.of(new Step.Wait("the operator to prepare " + cluster
                     + (stalled(s).isEmpty()
