@@ -71,6 +71,11 @@ final class PodHttp implements AutoCloseable {
         return new PodHttp(namespace, "http", Optional.empty(), SSLContexts.createDefault(), false);
     }
 
+    /** Without TLS. */
+    static PodHttp plain(TestNamespace namespace, String user, String password) {
+        return new PodHttp(namespace, "http", Optional.of(basic(user, password)), SSLContexts.createDefault(), false);
+    }
+
     private PodHttp(
             TestNamespace namespace,
             String scheme,
