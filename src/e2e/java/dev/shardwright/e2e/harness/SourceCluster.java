@@ -109,6 +109,11 @@ public final class SourceCluster implements AutoCloseable {
         return Elastic.of(this::podsOfService, () -> http(user, password));
     }
 
+    /** For a source without security, after a takeover: the old Service and http, but with a password. */
+    public Elastic elasticWithoutTls(String password) {
+        return Elastic.of(this::podsOfService, () -> PodHttp.plain(namespace, "elastic", password));
+    }
+
     /** A client for the user elastic on the pods of the old owner. */
     public Elastic nodes() {
         return Elastic.of(this::pods, () -> http("elastic", PASSWORD));

@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.SourceCluster;
 import dev.shardwright.e2e.harness.TakeoverProcess;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.kubernetes.Names;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,8 @@ class BitnamiTakeoverTest {
             takeover.succeed("--full-stop", "--accept-changes");
 
             Cluster cluster = before.awaitMoved();
-            try (Elastic api = cluster.elastic()) {
+            String password = namespace.secret(Names.elasticUser(cluster.name()), "password");
+            try (Elastic api = old.elasticWithoutTls(password)) {
                 before.assertUnchanged(api);
                 before.assertNoShardCopied(api);
             }
