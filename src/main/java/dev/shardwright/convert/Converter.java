@@ -37,6 +37,12 @@ public final class Converter {
                 add(EckKibana.convert(document, input), document);
             } else if (document.source().kind().equals("StatefulSet")) {
                 statefulSet(document);
+            } else if (document.peek()
+                    .path("apiVersion")
+                    .asText()
+                    .matches("(elasticsearch|kibana).k8s.elastic.co/.*")) {
+                document.get("kind")
+                        .warn("it does not fit the apiVersion, so the document is left out. Check its spelling");
             }
         }
         return new Conversion(List.copyOf(resources.values()), input.warnings(), List.copyOf(pools), input.leftOut());

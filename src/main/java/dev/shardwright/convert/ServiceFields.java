@@ -40,7 +40,7 @@ final class ServiceFields {
         }
         skipDefaults(spec);
         spec.get("ports").items().forEach(entry -> port(entry, port, type));
-        spec.entries().stream().filter(Field::hasContent).forEach(field -> field.refuse(OWN_SERVICE));
+        spec.unused().toList().forEach(field -> field.refuse(OWN_SERVICE));
         return fields;
     }
 

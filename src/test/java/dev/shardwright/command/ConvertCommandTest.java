@@ -63,6 +63,13 @@ class ConvertCommandTest {
                 .isEqualTo(new CommandRun(0, piped(YAML).output(), "convert: left out: 1 Beat\n"));
     }
 
+    @Test
+    void misspelledKindIsAWarning() {
+        assertThat(piped(YAML + "---\n" + YAML.replace("kind: Elasticsearch", "kind: ElasticSearch"))
+                        .errors())
+                .contains("warning: ElasticSearch shop: kind: ");
+    }
+
     static Stream<byte[]> savedForms() {
         Stream<String> texts = Stream.of(
                 "\uFEFF" + YAML.replace("\n", "\r\n"),

@@ -115,9 +115,9 @@ final class YamlReader {
                 ? scalar(scalar)
                 : event.is(Event.ID.SequenceStart) ? list(depth) : object(depth);
         if (event.getAnchor() != null) {
-            long written = parser.peekEvent().getStartMark().getIndex()
+            int written = parser.peekEvent().getStartMark().getIndex()
                     - event.getStartMark().getIndex();
-            anchors.put(event.getAnchor(), new Anchored(value, written + repeated - repeatedBefore, deepest - depth));
+            anchors.put(event.getAnchor(), new Anchored(value, repeated - repeatedBefore + written, deepest - depth));
         }
         deepest = Math.max(deepest, deepestBefore);
         return value;

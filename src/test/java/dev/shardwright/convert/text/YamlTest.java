@@ -64,7 +64,6 @@ class YamlTest {
                 "2024-01-02",
                 "null",
                 "~",
-                "",
                 "=",
                 "<<",
                 ".inf"
@@ -75,7 +74,20 @@ class YamlTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {" a", "a: b", "a #b", "*a", "- a", "a\nb", " a\n b \n\n", "a\r\nb", "\u0085", "ü😀", "'\"", "---"
+            strings = {
+                "",
+                " a",
+                "a: b",
+                "a #b",
+                "*a",
+                "- a",
+                "a\nb",
+                " a\n b \n\n",
+                "a\r\nb",
+                "\u0085",
+                "ü😀",
+                "'\"",
+                "---"
             })
     void textStaysText(String text) {
         assertThat(new Yaml().<Object>load(write(text))).isEqualTo(Map.of(text, text));
