@@ -1,6 +1,6 @@
 # Your own user, role and keystore entry, each from a Secret.
 # The user can write (curl -u logger:... https://users-http:9200/logs-app/_doc), but the role does not allow reading.
-# Change the passwords before you apply it.
+# Change the passwords before you apply it. For a login with a generated password, see application-user.yaml.
 apiVersion: v1
 kind: Secret
 metadata:

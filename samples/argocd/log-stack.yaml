@@ -1,5 +1,5 @@
 # The log pipeline of samples/log-stack, by Argo CD: kubectl apply -f samples/argocd/log-stack.yaml
-# Copy samples/log-stack to your own repository, change the passwords, and enter its address below.
+# Copy samples/log-stack to your own repository, choose the password of Kafka, and enter its address below.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:

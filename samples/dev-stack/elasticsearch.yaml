@@ -1,5 +1,5 @@
 # One Elasticsearch node, and Kibana, which starts when Elasticsearch answers. The operator generates the passwords.
-# Create indices with number_of_replicas 0, because there is no second node for copies.
+# There is no second node for copies: create indices with number_of_replicas 0, or with names that begin with app-.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

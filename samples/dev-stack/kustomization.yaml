@@ -4,6 +4,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - elasticsearch.yaml
+  - application.yaml
   - redis.yaml
 configMapGenerator:
   - name: dev-redis

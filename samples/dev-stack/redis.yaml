@@ -1,4 +1,4 @@
-# A Redis cluster of three master nodes without replicas. Its password is that of the user elastic.
+# A Redis cluster of three master nodes without replicas. Its password is that of the ElasticUser dev-app.
 # join.sh connects the nodes, at the first start and whenever their addresses have changed.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -49,13 +49,13 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: scripts, mountPath: /redis}
-            - {name: password, mountPath: /elastic-user}
+            - {name: password, mountPath: /login}
       volumes:
         - name: scripts
           configMap: {name: dev-redis, defaultMode: 0555}
         - name: password
           secret:
-            secretName: dev-elastic-user
+            secretName: dev-app
             items: [{key: password, path: password}]
   volumeClaimTemplates: # with all defaults, or kubectl apply reports a change each time
     - apiVersion: v1

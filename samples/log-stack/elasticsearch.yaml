@@ -5,7 +5,6 @@ metadata:
 spec:
   version: 9.5.3
   auth:
-    users: [{secretName: logs-writer}, {secretName: logs-template}]
     roles: [{secretName: logs-roles}]
   nodePools:
     - name: master

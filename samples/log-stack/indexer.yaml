@@ -16,26 +16,25 @@ spec:
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000}
       initContainers:
-        # The template must be there before the first line.
+        # Waits for the template of content.yaml. It must be there before the first line.
         - name: index-template
           image: docker.elastic.co/beats/filebeat
           command: [bash, -c]
           args:
             - |
               until curl -sS --fail-with-body --cacert /etc/elasticsearch-ca/ca.crt -u "$ELASTICSEARCH_USER:$ELASTICSEARCH_PASSWORD" \
-                -H 'Content-Type: application/json' -T /etc/filebeat/index-template.json https://logs-http:9200/_index_template/log-stack
+                https://logs-http:9200/_index_template/log-stack
               do sleep 5; done
-          env:
+          env: &login
             - name: ELASTICSEARCH_USER
-              valueFrom: {secretKeyRef: {name: logs-template, key: username}}
+              valueFrom: {secretKeyRef: {name: logs-indexer, key: username}}
             - name: ELASTICSEARCH_PASSWORD
-              valueFrom: {secretKeyRef: {name: logs-template, key: password}}
+              valueFrom: {secretKeyRef: {name: logs-indexer, key: password}}
           resources:
             requests: {cpu: 10m, memory: 32Mi}
             limits: {memory: 64Mi}
           securityContext: &restricted {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           volumeMounts:
-            - {name: config, mountPath: /etc/filebeat}
             - {name: elasticsearch-ca, mountPath: /etc/elasticsearch-ca}
       containers:
         - name: filebeat
@@ -45,11 +44,7 @@ spec:
           envFrom:
             - configMapRef: {name: kafka-client}
             - secretRef: {name: kafka-user}
-          env:
-            - name: ELASTICSEARCH_USER
-              valueFrom: {secretKeyRef: {name: logs-writer, key: username}}
-            - name: ELASTICSEARCH_PASSWORD
-              valueFrom: {secretKeyRef: {name: logs-writer, key: password}}
+          env: *login
           ports:
             - {name: metrics, containerPort: 5066}
           livenessProbe:
@@ -70,6 +65,6 @@ spec:
         - name: kafka-ca
           secret: {secretName: kafka-ca, optional: true}
         - name: elasticsearch-ca
-          secret: {secretName: logs-http-certs, items: [{key: ca.crt, path: ca.crt}]}
+          secret: {secretName: logs-indexer, items: [{key: ca.crt, path: ca.crt}]}
         - name: data
           emptyDir: {}

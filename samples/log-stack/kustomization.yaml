@@ -6,6 +6,7 @@ namespace: logs
 resources:
   - namespace.yaml
   - elasticsearch.yaml
+  - content.yaml
   - kafka.yaml
   - receiver.yaml
   - container-logs.yaml
@@ -16,19 +17,13 @@ components:
   # - backups
   # - monitoring
 
-# Change the three passwords before you apply this.
 secretGenerator:
+  # Choose the password of Kafka before the first apply. The operator generates those of Elasticsearch.
   - name: kafka-user
     literals: [KAFKA_USER=logs, KAFKA_PASSWORD=change-me-please]
-  - name: logs-writer
-    literals: [username=logs-writer, password=change-me-please, roles=logs_writer]
-    options: &read-by-elasticsearch {disableNameSuffixHash: true}
-  - name: logs-template
-    literals: [username=logs-template, password=change-me-please, roles=logs_template]
-    options: *read-by-elasticsearch
   - name: logs-roles
     files: [config/roles.yml]
-    options: *read-by-elasticsearch
+    options: {disableNameSuffixHash: true}
 configMapGenerator:
   - name: kafka-client
     literals:
@@ -43,7 +38,7 @@ configMapGenerator:
   - name: container-logs
     files: [config/run.sh, config/container-logs.yml, config/kafka-output.yml]
   - name: indexer
-    files: [config/run.sh, config/indexer.yml, config/index-template.json]
+    files: [config/run.sh, config/indexer.yml]
 
 labels:
   - pairs: {app.kubernetes.io/part-of: log-stack}

@@ -75,7 +75,29 @@ class LogStackTest {
         assertThat(apply())
                 .contains(
                         "elasticcluster.shardwright.dev/logs serverside-applied",
+                        "clustercontent.shardwright.dev/logs serverside-applied",
+                        "elasticuser.shardwright.dev/logs-indexer serverside-applied",
                         "statefulset.apps/kafka serverside-applied");
+    }
+
+    /** Filebeat reads the password only when it starts, and drops lines that a node refuses for a missing role. */
+    @Test
+    void theIndexersHaveALoginThatStaysAndARoleFromAFile() throws IOException {
+        apply();
+        JsonNode user = YAML.readTree(get("elasticuser/logs-indexer", "{.spec}"));
+        assertThat(user.has("rotateEvery")).isFalse();
+        JsonNode roles = YAML.readTree(SAMPLE.resolve("config/roles.yml").toFile());
+        assertThat(user.path("roles")).isNotEmpty().allMatch(role -> roles.has(role.asText()));
+        assertThat(get("elasticcluster/logs", "{.spec.auth}"))
+                .isEqualTo("{\"roles\":[{\"secretName\":\"logs-roles\"}]}");
+        assertThat(get("deployment/indexer", "{..secretKeyRef.name}").split(" "))
+                .hasSize(4)
+                .containsOnly("logs-indexer");
+    }
+
+    private String get(String object, String path) {
+        return server.kubectl("get", object, "-n", namespace, "-o", "jsonpath=" + path)
+                .output();
     }
 
     /** kubectl reports some objects as configured, because it cannot compare them. */
@@ -110,8 +132,7 @@ class LogStackTest {
     void withBackupsOnlySavedIndicesAreDeleted() throws IOException {
         add("backups");
         assertThat(apply()).contains("snapshotschedule.shardwright.dev/nightly serverside-applied");
-        assertThat(server.kubectl("get", "indexlifecycle", "logs", "-n", namespace, "-o", "jsonpath={.spec}")
-                        .output())
+        assertThat(get("indexlifecycle/logs", "{.spec}"))
                 .contains("\"requireSnapshot\":{\"scheduleName\":\"nightly\"}")
                 .doesNotContain("allowDeletionWithoutSnapshot");
     }

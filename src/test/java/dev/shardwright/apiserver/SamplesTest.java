@@ -52,7 +52,7 @@ class SamplesTest {
      * Argo CD reports a difference if the API server changes what is in Git. The Applications are tested with Argo CD.
      */
     @ParameterizedTest
-    @CsvSource({"-f, samples/argocd/search, 3", "-k, samples/dev-stack, 9"})
+    @CsvSource({"-f, samples/argocd/search, 3", "-k, samples/dev-stack, 11"})
     void argoCdFindsNoDifferenceInFolders(String option, String folder, int objects) {
         ApiServer server = ApiServer.shared();
         String namespace = server.newNamespace();

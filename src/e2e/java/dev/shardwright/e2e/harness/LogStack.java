@@ -83,9 +83,15 @@ public final class LogStack {
         return awaitReady();
     }
 
-    /** Waits until all workloads are rolled out and Elasticsearch is green. */
+    /** Waits until all workloads are rolled out, Elasticsearch is green, and it has the template and the user. */
     public LogStack awaitReady() {
         elasticsearch().awaitSettled(START);
+        kubectl(
+                "wait",
+                "--for=condition=Ready",
+                "--timeout=" + START.toMinutes() + "m",
+                "escontent/logs",
+                "esuser/logs-indexer");
         kubectl("get", "deployments,daemonsets,statefulsets", "-l", PART_OF + "=log-stack", "-o", "name")
                 .lines()
                 .forEach(this::awaitRollout);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Command;
+import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.KibanaResource;
@@ -17,7 +18,6 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,10 +63,36 @@ class DevStackTest {
     void appliedAgain() {
         Map<String, String> before = incarnations();
 
-        assertThat(kubectl("apply")).hasSize(9).allMatch(line -> line.endsWith(" unchanged"));
+        assertThat(kubectl("apply")).hasSize(11).allMatch(line -> line.endsWith(" unchanged"));
 
         awaitReady();
         assertThat(incarnations()).isEqualTo(before);
+    }
+
+    @Test
+    @DisplayName("an application uses Elasticsearch and Redis with the Secret dev-app, and is no superuser")
+    void applicationConnects() {
+        String password = namespace.secret("dev-app", "password");
+        try (Elastic application = cluster.elasticAs(namespace.secret("dev-app", "username"), password)) {
+            application.send("PUT", "/app-books/_doc/1?refresh", "{\"title\": \"Emma\"}");
+            assertThat(application.count("app-books")).isEqualTo(1);
+            assertThat(application
+                            .get("/_cluster/health/app-books")
+                            .path("status")
+                            .asText())
+                    .isEqualTo("green");
+            application.send("DELETE", "/app-books", null);
+            assertThat(application.count("orders")).isEqualTo(10);
+
+            assertThat(application.refusal("PUT", "/_security/role/more", "{\"cluster\": [\"all\"]}"))
+                    .contains("unauthorized");
+            assertThat(application.refusal(
+                            "PUT", "/_cluster/settings", "{\"persistent\": {\"search.max_buckets\": 1}}"))
+                    .contains("unauthorized");
+        }
+        assertThat(redis("REDISCLI_AUTH='%s' redis-cli -e -h dev-redis-1 -c get key-1".formatted(password)))
+                .isEqualTo("1\n");
+        assertThat(password).isNotEqualTo(namespace.secret(Names.elasticUser("dev"), "password"));
     }
 
     @Test
@@ -94,18 +120,24 @@ class DevStackTest {
     }
 
     @Test
-    @DisplayName("another password for elastic: Redis uses it too, and keeps all keys")
+    @DisplayName("another password for the application: Redis uses it too, and keeps all keys")
     void changedPassword() {
-        String password = "another \"pass\\word\" $1";
-        namespace
-                .client()
-                .secrets()
-                .inNamespace(namespace.name())
-                .withName(Names.elasticUser("dev"))
-                .edit(secret -> new SecretBuilder(secret)
-                        .addToStringData("password", password)
-                        .build());
+        String earlier = namespace.secret("dev-app", "password");
 
+        Command.run(
+                "kubectl",
+                "patch",
+                "esuser/dev-app",
+                "-n",
+                namespace.name(),
+                "--type=merge",
+                "-p",
+                "{\"spec\": {\"rotationTrigger\": \"now\"}}");
+
+        Waiting.until("another password in the Secret", START, cluster::progress, () -> !namespace
+                .secret("dev-app", "password")
+                .equals(earlier));
+        String password = namespace.secret("dev-app", "password");
         Waiting.until("the new password", START, () -> incarnations().toString(), () -> {
             redis("for n in 0 1 2; do REDISCLI_AUTH='%s' redis-cli -e -h dev-redis-$n echo hello || exit; done"
                     .formatted(password));
@@ -132,6 +164,15 @@ class DevStackTest {
     private static void awaitReady() {
         cluster.awaitGreen();
         new KibanaResource(cluster, "dev").awaitReady();
+        Command.run(
+                "kubectl",
+                "wait",
+                "--for=condition=Ready",
+                "--timeout=" + START.toMinutes() + "m",
+                "-n",
+                namespace.name(),
+                "escontent/dev",
+                "esuser/dev-app");
         Waiting.until(
                 "Redis ready",
                 START,
