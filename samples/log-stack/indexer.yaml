@@ -23,7 +23,7 @@ spec:
           args:
             - |
               until curl -sS --fail-with-body --cacert /etc/elasticsearch-ca/ca.crt -u "$ELASTICSEARCH_USER:$ELASTICSEARCH_PASSWORD" \
-                https://logs-http:9200/_index_template/log-stack
+                'https://logs-http:9200/_index_template/log-stack?pretty'
               do sleep 5; done
           env: &login
             - name: ELASTICSEARCH_USER
