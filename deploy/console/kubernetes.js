@@ -1,16 +1,18 @@
 // Reads from the API server through kubectl, with the permissions of the user.
 const GROUP = 'shardwright.dev/v1alpha1';
 
+// Generated: do not edit, run make crds.
 export const KINDS = {
+    clustercontents: 'ClusterContent',
     elasticclusters: 'ElasticCluster',
     elasticusers: 'ElasticUser',
-    kibanas: 'Kibana',
-    snapshotrepositories: 'SnapshotRepository',
-    snapshotschedules: 'SnapshotSchedule',
-    snapshots: 'Snapshot',
-    restores: 'Restore',
-    migrations: 'Migration',
     indexlifecycles: 'IndexLifecycle',
+    kibanas: 'Kibana',
+    migrations: 'Migration',
+    restores: 'Restore',
+    snapshotrepositories: 'SnapshotRepository',
+    snapshots: 'Snapshot',
+    snapshotschedules: 'SnapshotSchedule',
 };
 
 /** The namespace that the page shows; empty for all. */
@@ -59,7 +61,10 @@ async function list(plural, namespace = scope) {
 
 /** Several lists, by their names. Those that the user has no permission for are empty, and `refused` has their names. */
 export async function lists(plurals, namespace = scope) {
-    const found = await Promise.all(plurals.map(plural => list(plural, namespace).catch(unlessForbidden)));
+    // An earlier operator has fewer kinds. If none exists, it is not installed.
+    let unknown = 0;
+    const found = await Promise.all(plurals.map(plural => list(plural, namespace)
+        .catch(failure => (failure.status === 404 && ++unknown < plurals.length ? [] : unlessForbidden(failure)))));
     return {...Object.fromEntries(plurals.map((plural, i) => [plural, found[i] ?? []])), refused: plurals.filter((_, i) => !found[i])};
 }
 

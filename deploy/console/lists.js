@@ -1,7 +1,7 @@
 // The views that list resources.
 import {h} from './dom.js';
 import {Failure, KINDS, events, lists} from './kubernetes.js';
-import {address, badge, health, link, nodes, progress, refusals, section, stateOf, step, table, tally, title} from './parts.js';
+import {address, applied, badge, clusterOf, health, link, nodes, progress, refusals, section, stateOf, step, table, tally, title} from './parts.js';
 import {now, sorted} from './state.js';
 import {ago, number} from './text.js';
 import {timeline} from './timeline.js';
@@ -121,6 +121,31 @@ export async function restores() {
     ];
 }
 
+export async function contentAndUsers() {
+    const {clustercontents, elasticusers, refused} = await visible('clustercontents', 'elasticusers');
+    return [
+        h('h1', {}, 'Content and users'),
+        tally([...clustercontents, ...elasticusers]),
+        refusals(refused),
+        section('Content', table('Content', sorted(clustercontents), {
+            State: stateOf,
+            Content: title,
+            Cluster: clusterOf,
+            Applied: applied,
+            'What happens': resource => text(now(resource)),
+        }, NOTHING)),
+        section('Users', table('Users', sorted(elasticusers), {
+            State: stateOf,
+            User: title,
+            Cluster: clusterOf,
+            Roles: ({spec}) => text(spec.roles.join(', ')),
+            Issued: ({status}) => ago(status?.issued),
+            'Next rotation': ({status}) => ago(status?.nextRotation),
+            'What happens': resource => text(now(resource)),
+        }, NOTHING)),
+    ];
+}
+
 export async function kibanas() {
     const found = await visible('kibanas');
     return [
@@ -129,7 +154,7 @@ export async function kibanas() {
         table('Kibana', sorted(found.kibanas), {
             State: stateOf,
             Kibana: title,
-            Cluster: ({spec, metadata}) => (spec.clusterRef ? link('ElasticCluster', metadata.namespace, spec.clusterRef.name) : spec.external.url),
+            Cluster: clusterOf,
             Pods: ({status}) => `${status?.readyReplicas ?? 0}/${status?.replicas ?? 0}`,
             Version: ({status}) => status?.version,
             Address: ({spec}) => address(spec.publicBaseUrl),

@@ -1,12 +1,12 @@
 // Shows the view in the address, and reads it again every few seconds.
 import {h, patch} from './dom.js';
 import {KINDS, namespaces, scope} from './kubernetes.js';
-import {backups, clusters, history, kibanas, restores} from './lists.js';
+import {backups, clusters, contentAndUsers, history, kibanas, restores} from './lists.js';
 import {place} from './parts.js';
 import {details} from './resource.js';
 import {clock} from './text.js';
 
-const VIEWS = {'': clusters, backups, restores, kibanas, timeline: history};
+const VIEWS = {'': clusters, backups, restores, content: contentAndUsers, kibanas, timeline: history};
 const SHORTEST_PAUSE = 5_000;
 const LONGEST_PAUSE = 60_000;
 /** The page spends about a twentieth of the time on reading, so a large fleet is read less often. */

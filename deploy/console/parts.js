@@ -14,6 +14,13 @@ export const link = (kind, namespace, name) =>
 export const title = ({kind, metadata}) =>
     h('span', {class: 'title'}, link(kind, metadata.namespace, metadata.name), !scope && h('small', {}, metadata.namespace));
 
+/** The cluster that a resource names: a link, or the address of an external one. */
+export const clusterOf = ({spec, metadata}) =>
+    (spec.clusterRef ? link('ElasticCluster', spec.clusterRef.namespace ?? metadata.namespace, spec.clusterRef.name) : spec.external.url);
+
+/** How many objects and settings of a ClusterContent need no change. */
+export const applied = ({status}) => status?.declared !== undefined && `${number(status.applied ?? 0)} of ${number(status.declared)}`;
+
 export const address = url => (/^https?:/.test(url ?? '') ? h('a', {href: url, rel: 'noreferrer'}, url) : url);
 
 export const badge = (tone, text) => h('span', {class: `badge ${tone}`}, icon(tone), h('span', {}, text));

@@ -2,12 +2,13 @@
 import {h, icon} from './dom.js';
 import {KINDS, events, lists, resource, rows} from './kubernetes.js';
 import {schedulesOf} from './lists.js';
-import {address, badge, health, link, nodes, place, progress, refusals, section, stateOf, steps, table} from './parts.js';
-import {isOutdated, nodeTone, problems, state, toneOf} from './state.js';
+import {address, applied, badge, clusterOf, health, link, nodes, place, progress, refusals, section, stateOf, steps, table} from './parts.js';
+import {isOutdated, nodeTone, problems, sorted, state, toneOf} from './state.js';
 import {ago, bytes, date, number, words} from './text.js';
 import {timeline} from './timeline.js';
 
 const DAY = 86_400_000;
+const MOST_LINKS = 8;
 
 /** What to do, by condition and reason: the table of `kubectl shardwright why`. */
 const advice = fetch('advice.txt').then(answer => answer.text())
@@ -69,7 +70,7 @@ const FACTS = {
         'Cluster UUID': found.status?.clusterUUID,
     }),
     Kibana: ({spec, status, metadata}) => ({
-        Cluster: spec.clusterRef ? link('ElasticCluster', metadata.namespace, spec.clusterRef.name) : spec.external.url,
+        Cluster: clusterOf({spec, metadata}),
         Version: status?.version,
         Pods: `${status?.readyReplicas ?? 0}/${status?.replicas ?? 0}`,
         Address: address(spec.publicBaseUrl),
@@ -110,6 +111,21 @@ const FACTS = {
         'In progress': status?.current && `${status.current.action} ${status.current.index}`,
         'Indices deleted': number(status?.deletions),
     }),
+    // Bodies can contain passwords, so the page shows none.
+    ClusterContent: found => ({
+        Cluster: clusterOf(found),
+        Applied: applied(found),
+        'Objects of others': found.spec.existing === 'Adopt' ? 'adopted' : 'refused',
+        'Removed objects': found.spec.deletionPolicy === 'Delete' ? 'deleted' : 'kept',
+    }),
+    ElasticUser: ({spec, status, metadata}) => ({
+        Cluster: clusterOf({spec, metadata}),
+        'Logs in with': spec.credential === 'ApiKey' ? 'API key' : 'password',
+        Secret: status?.secretName,
+        Issued: ago(status?.issued),
+        'Next rotation': ago(status?.nextRotation),
+        'Earlier one ends': ago(status?.earlierValidUntil),
+    }),
     Migration: ({status}) => ({
         From: status?.source,
         To: status?.target,
@@ -123,10 +139,11 @@ const FACTS = {
 const PARTS = {
     async ElasticCluster(cluster) {
         const {namespace, name} = cluster.metadata;
-        const [pods, claims, {snapshotschedules, snapshotrepositories, kibanas, refused}] = await Promise.all([
+        const [pods, claims, {snapshotschedules, snapshotrepositories, kibanas, refused}, inside] = await Promise.all([
             rows('pods', namespace, name),
             rows('persistentvolumeclaims', namespace, name),
             lists(['snapshotschedules', 'snapshotrepositories', 'kibanas'], namespace),
+            contentAndUsersOf(cluster),
         ]);
         const schedules = schedulesOf(cluster, snapshotschedules, snapshotrepositories);
         return {
@@ -140,6 +157,7 @@ const PARTS = {
                 section('Certificates', h('ul', {class: 'pairs'}, (cluster.status?.certificates ?? []).map(certificate))),
                 kibanas.filter(({spec}) => spec.clusterRef?.name === name)
                     .map(kibana => section('Kibana', h('ul', {class: 'pairs'}, h('li', {}, link('Kibana', namespace, kibana.metadata.name), stateOf(kibana))))),
+                inside,
             ],
         };
     },
@@ -154,10 +172,42 @@ const PARTS = {
         findings('Not changed', status?.kept?.map(({index, message}) => `${index}: ${message}`)),
         findings('Deleted', status?.deleted?.map(({index, at, snapshot}) => [`${index} `, ago(at), snapshot && `, in Snapshot ${snapshot}`])),
     ]}),
+    ClusterContent: ({spec, status}) => ({main: [
+        objects('Not applied', status?.problems),
+        findings(spec.dryRun ? 'Would change' : 'Not changed yet', status?.changes?.map(({action, object}) => `${action} ${object}`)),
+        objects('Warnings', status?.warnings),
+    ]}),
+    ElasticUser: ({spec, status}) => ({aside: section('Roles', h('ul', {class: 'pairs'}, spec.roles.map(role =>
+        h('li', {}, h('span', {}, role), status?.missingRoles?.includes(role) && badge('bad', 'missing')))))}),
     Snapshot: ({status}) => ({main: findings('Shards that failed', status?.failures?.map(({index, shard, reason}) => `${index}, shard ${shard}: ${reason}`))}),
 };
 
 const findings = (heading, lines) => lines?.length > 0 && section(heading, h('ul', {}, lines.map(line => h('li', {}, line))));
+
+const objects = (heading, found) => found?.length > 0 && section(heading, table(heading, found, {
+    Object: ({object}) => object,
+    Reason: ({reason, message}) => [h('code', {}, reason), h('span', {class: 'reason'}, message)],
+}));
+
+/** With grants, users can be in other namespaces. Without the permission to list all, those of its own namespace are shown. */
+async function contentAndUsersOf({spec, metadata: {namespace, name}}) {
+    const plurals = ['clustercontents', 'elasticusers'];
+    const [own, all] = await Promise.all([lists(plurals, namespace), spec.auth?.grants?.length > 0 && lists(['elasticusers'], '')]);
+    const isHere = ({spec: {clusterRef}, metadata}) => clusterRef?.name === name && (clusterRef.namespace ?? metadata.namespace) === namespace;
+    const users = all && !all.refused.length ? all.elasticusers : own.elasticusers;
+    return [
+        related('Content', own.clustercontents.filter(isHere), namespace),
+        related('Users', users.filter(isHere), namespace),
+        refusals(own.refused, place(namespace)) || (all && refusals(all.refused, 'in other namespaces')),
+    ];
+}
+
+/** Links to the first resources, beginning with those that need somebody. */
+const related = (heading, resources, namespace) => resources.length > 0 && section(heading,
+    h('ul', {class: 'pairs'}, sorted(resources).slice(0, MOST_LINKS).map(found => h('li', {},
+        h('span', {}, link(found.kind, found.metadata.namespace, found.metadata.name), found.metadata.namespace !== namespace && h('small', {}, found.metadata.namespace)),
+        stateOf(found)))),
+    resources.length > MOST_LINKS && h('p', {}, h('a', {href: '#/content'}, `and ${number(resources.length - MOST_LINKS)} more`)));
 
 function planOf({status}, pods, claims) {
     const plan = status?.plan ?? [];

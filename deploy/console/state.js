@@ -15,7 +15,7 @@ const PROBLEM_IF_TRUE = new Set(['Stalled', 'Reconciling', 'CapacityAtRisk', 'Ov
 const STOPPED = new Set(['DryRun', 'Hibernated', 'Paused', 'Suspended']);
 /** Reasons for which a resource is not ready although nothing is wrong. */
 const PASSING = new Set(['Hibernating', 'NodesMissing', 'NotFormed', 'StateNotRecovered', 'WaitingForElasticsearch',
-    'Starting', 'TakingSnapshot', 'WaitingForCluster', 'WaitingForVersion']);
+    'Starting', 'TakingSnapshot', 'WaitingForCluster', 'WaitingForVersion', 'Applying', 'WaitingForNodes', 'WaitingForRestore']);
 const UNPROVEN = new Set(['NotVerified', 'PartlyVerified']);
 
 export const condition = (resource, type) => resource.status?.conditions?.find(found => found.type === type);

@@ -1,3 +1,4 @@
+# Generated from src/main/java/dev/shardwright/api: do not edit, run make crds.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -143,3 +143,23 @@ tests:
     status: Degraded
     message: "SourceChanges: the source was written to although writes were blocked"
   inputPath: testdata/migration_failed.yaml
+- healthStatus:
+    status: Healthy
+    message: "Applied: the objects and settings of the spec are applied: 1"
+  inputPath: testdata/content_applied.yaml
+- healthStatus:
+    status: Healthy
+    message: "DryRun: spec.dryRun is true, and these would change: indexTemplates/logs"
+  inputPath: testdata/content_dry_run.yaml
+- healthStatus:
+    status: Progressing
+    message: "ClusterNotFormed: the ElasticCluster logs has not formed yet"
+  inputPath: testdata/content_waiting.yaml
+- healthStatus:
+    status: Progressing
+    message: "WaitingForRestore: Restore recovery has not finished"
+  inputPath: testdata/content_waiting_for_restore.yaml
+- healthStatus:
+    status: Degraded
+    message: "ObjectRefused: indexTemplates/logs: unknown setting [index.shards]"
+  inputPath: testdata/content_refused.yaml

@@ -15,6 +15,7 @@ apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata: {name: search, namespace: shop}
 spec:
+  auth: {grants: [{namespace: payments, roles: [order-reader]}]}
   version: 9.5.3
   nodePools:
   - {name: master, replicas: 3, roles: [master], storage: {size: 10Gi}}
@@ -379,6 +380,49 @@ status:
   next: [{action: Delete, index: orders-2025.03, at: "2026-04-01T00:00:00Z"}]
   conditions:
   - {type: Ready, status: "True", reason: Managing, lastTransitionTime: "2026-01-03T08:30:00Z", message: the rules are applied}
+---
+apiVersion: shardwright.dev/v1alpha1
+kind: ClusterContent
+metadata: {name: catalog, namespace: shop}
+spec:
+  clusterRef: {name: search}
+  dryRun: true
+  indexTemplates: {products: {index_patterns: ["products-*"]}}
+  ingestPipelines: {prices: {processors: [{sett: {field: token, value: in-the-body}}]}}
+  roles: {shop-writer: {}}
+status:
+  observedGeneration: 1
+  cluster: search
+  declared: 3
+  applied: 1
+  changes: [{action: Update, object: indexTemplates/products}]
+  problems: [{object: ingestPipelines/prices, reason: ObjectRefused, message: "No processor type exists with name [<img src=x>]"}]
+  conditions:
+  - {type: Ready, status: "False", reason: ObjectRefused, lastTransitionTime: "2026-03-12T09:00:00Z", message: "ingestPipelines/prices: No processor type exists"}
+  - {type: Stalled, status: "True", reason: ObjectRefused, lastTransitionTime: "2026-03-12T09:00:00Z", message: "ingestPipelines/prices: No processor type exists"}
+---
+apiVersion: shardwright.dev/v1alpha1
+kind: ElasticUser
+metadata: {name: storefront, namespace: shop}
+spec: {clusterRef: {name: search}, roles: [shop-writer, viewer], rotateEvery: 2160h}
+status:
+  observedGeneration: 1
+  secretName: storefront
+  issued: "2026-03-02T09:00:00Z"
+  nextRotation: "2026-05-31T10:00:00Z"
+  conditions:
+  - {type: Ready, status: "True", reason: Available, lastTransitionTime: "2026-03-02T09:00:00Z", message: Every node accepts the login in the Secret storefront}
+---
+apiVersion: shardwright.dev/v1alpha1
+kind: ElasticUser
+metadata: {name: invoices, namespace: payments}
+spec: {clusterRef: {name: search, namespace: shop}, roles: [order-reader], credential: ApiKey}
+status:
+  observedGeneration: 1
+  missingRoles: [order-reader]
+  conditions:
+  - {type: Ready, status: "False", reason: RoleMissing, lastTransitionTime: "2026-03-12T09:00:00Z", message: "spec.roles: Elasticsearch does not have order-reader"}
+  - {type: Stalled, status: "True", reason: RoleMissing, lastTransitionTime: "2026-03-12T09:00:00Z", message: "spec.roles: Elasticsearch does not have order-reader"}
 ---
 apiVersion: shardwright.dev/v1alpha1
 kind: Kibana

@@ -77,6 +77,7 @@ final class CrdFiles {
         Map<Path, String> files = new LinkedHashMap<>();
         crds.forEach(crd -> files.put(
                 Path.of("deploy/crds/%s.yaml".formatted(crd.at("/metadata/name").asText())), HEADER + yaml(crd)));
+        files.putAll(KindLists.files(crds, HEADER));
         files.put(Path.of("docs/reference.md"), CrdReference.of(crds.toArray(JsonNode[]::new)));
         files.put(ReasonTables.PAGE, ReasonTables.page());
         files.put(PluginAdvice.FILE, PluginAdvice.table());

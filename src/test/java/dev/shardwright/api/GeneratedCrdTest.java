@@ -29,7 +29,7 @@ class GeneratedCrdTest {
     @TestFactory
     Stream<DynamicTest> noDefaultInsideAList() {
         return CrdFiles.all().entrySet().stream()
-                .filter(file -> file.getKey().startsWith("deploy/crds"))
+                .filter(file -> file.getKey().toString().endsWith(".shardwright.dev.yaml"))
                 .map(file -> DynamicTest.dynamicTest(file.getKey().toString(), () -> {
                     JsonNode crd = new YAMLMapper().readTree(file.getValue());
                     assertThat(crd.findValues("openAPIV3Schema")).isNotEmpty().allSatisfy(schema -> assertThat(

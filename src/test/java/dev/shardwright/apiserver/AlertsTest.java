@@ -222,6 +222,27 @@ class AlertsTest {
     }
 
     @Test
+    void contentAndUsersFireWhenTheyAreStalledOrUsersWaitForAnHour() throws IOException, InterruptedException {
+        for (String kind : List.of("ClusterContent", "ElasticUser")) {
+            Map<String, String> stalled = Map.of(
+                    condition(kind, "Ready", "False", "NameTaken"), "1x90",
+                    condition(kind, "Stalled", "True", "NameTaken"), "1x90");
+            fault(11, "OperatorStuck warning", stalled);
+            fault(70, "OperatorStuck warning", stalled);
+        }
+        Map<String, String> users = new TreeMap<>(HEALTHY);
+        for (int i = 0; i < 3; i++) {
+            users.put(
+                    condition("ElasticUser", "Ready", "False", "ClusterMissing").replace("'es'", "'u" + i + "'"),
+                    "1x90");
+        }
+        ObjectNode waiting = test("users without a cluster", users);
+        expect(waiting, 55, List.of());
+        expect(waiting, 61, List.of("OperatorStuck warning"));
+        run();
+    }
+
+    @Test
     void aFailedOneTimeResourceIsNotStuck() throws IOException, InterruptedException {
         Map<String, String> failed = new TreeMap<>(HEALTHY);
         for (String kind : List.of("Snapshot", "Restore", "Migration")) {

@@ -166,6 +166,42 @@ class ConsoleTest {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Test
+    void contentShowsWhatIsRefusedAndWhatWouldChangeButNoBody() throws IOException {
+        browser.open(console("-n", "shop"));
+        browser.await("recommendations");
+        follow("Content and users");
+        browser.await("catalog");
+        assertThat(row("shop/catalog")).contains("Object refused", "search", "1 of 3", "ingestPipelines/prices");
+
+        follow("catalog");
+        browser.await("Would change");
+        assertThat(browser.text())
+                .contains("Update indexTemplates/products", "with name [<img src=x>]", "What to do: see the reason")
+                .doesNotContain("in-the-body");
+        assertThat(browser.evaluate("document.querySelectorAll('main img').length")
+                        .asInt())
+                .isZero();
+        assertNoErrorsOrExternalRequests();
+    }
+
+    @Test
+    void usersShowTheirRolesAndRotationAndAreOnThePageOfTheirCluster() throws IOException {
+        browser.open(console("search", "-n", "shop"));
+        browser.await("storefront");
+        assertThat(browser.text()).contains("catalog", "invoices", "Role missing");
+
+        follow("invoices");
+        browser.await("What to do: create the role");
+        assertThat(browser.text()).contains("API key").containsPattern("order-reader\\s+missing");
+        assertThat(browser.evaluate("document.querySelector('.facts a').hash").asText())
+                .isEqualTo("#/elasticclusters/shop/search");
+
+        go("content", "Next rotation");
+        assertThat(row("shop/storefront")).contains("Ready", "shop-writer, viewer", "10 days ago", "in 80 days");
+        assertNoErrorsOrExternalRequests();
+    }
+
     /** Each line has a kind, its conditions, and the state that the page shows. */
     @Test
     void conditionsDetermineTheDisplayedState() throws IOException {
@@ -188,6 +224,10 @@ class ConsoleTest {
                 SnapshotSchedule | Ready=True:Scheduled Protected=False:LastRunFailed  | bad: Last run failed
                 SnapshotSchedule | Ready=True:Suspended Protected=True:LastRunSucceeded | idle: Suspended
                 IndexLifecycle | Ready=True:DryRun                                     | idle: Dry run
+                ClusterContent | Ready=True:DryRun                                     | idle: Dry run
+                ClusterContent | Ready=False:WaitingForRestore                         | busy: Waiting for restore
+                ElasticUser | Ready=False:WaitingForNodes                              | busy: Waiting for nodes
+                ElasticUser | Ready=True:Available Reconciling=True:Rotating           | busy: Changing
                 Restore | Succeeded=True:Verified                                      | good: Verified
                 Restore | Succeeded=True:NotVerified                                   | warn: Not verified
                 Restore | Succeeded=Unknown:Restoring                                  | busy: Restoring
@@ -346,6 +386,10 @@ class ConsoleTest {
             pictures("restores");
             go("restores/shop/orders-of-monday", "Conditions");
             pictures("restore");
+            go("content", "storefront");
+            pictures("content");
+            go("clustercontents/shop/catalog", "Would change");
+            pictures("one-content");
             go("kibanas", "kibana.shop.example.org");
             pictures("kibanas");
             go("timeline", "CatchUpRestoring");

@@ -62,6 +62,9 @@ class DeploymentHealthApiServerTest extends OperatorTest {
             SnapshotSchedule   | Failed     | {schedule: "0 77 * * *", template: {spec: {repositoryRef: {name: absent}}}}
             Snapshot           | InProgress | {repositoryRef: {name: absent}}
             Kibana             | InProgress | {clusterRef: {name: absent}}
+            ClusterContent     | InProgress | {clusterRef: {name: absent}, roles: {reader: {}}}
+            ElasticUser        | InProgress | {clusterRef: {name: absent}, roles: [viewer]}
+            ElasticUser        | Failed     | {clusterRef: {name: absent, namespace: other}, roles: [viewer]}
             """)
     void waitingIsInProgressAndAMistakeIsAFailure(String kind, Kstatus expected, String spec) {
         awaitStatus(create(kind, "one", spec), expected);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
@@ -11,6 +12,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -60,6 +62,8 @@ class FuzzTest extends OperatorTest {
 
     /** Kinds that create other resources come first. */
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
+            ElasticUser.class,
+            ClusterContent.class,
             Kibana.class,
             IndexLifecycle.class,
             SnapshotSchedule.class,
@@ -83,6 +87,7 @@ class FuzzTest extends OperatorTest {
     private final Map<String, Integer> accepted = new TreeMap<>();
     private final LogErrors log = new LogErrors();
     private FakeSearch search;
+    private FakeSearch silent;
     private final Map<String, Integer> outcomes = new TreeMap<>(); // by kind and reasons
     private final List<String> problems = new ArrayList<>();
     private int made;
@@ -90,6 +95,8 @@ class FuzzTest extends OperatorTest {
     @BeforeEach
     void prepare() throws Exception {
         search = new FakeSearch();
+        silent = new FakeSearch();
+        silent.unreachable.set(true);
         log.start();
         Logger.getLogger(FuzzTest.class.getName()).log(Level.WARNING, "probe", new IllegalStateException("probe"));
         assertThat(log.errors()).as("errors in the log").hasSize(1);
@@ -100,13 +107,19 @@ class FuzzTest extends OperatorTest {
     void end() {
         log.stop();
         search.close();
+        silent.close();
     }
 
     @Test
     @DisplayName("after every 100 random resources a new cluster is reconciled, nothing loops, no exception is logged")
     void nothingThatIsAcceptedHarmsTheOperator() {
         System.out.println("fuzz.seed=" + SEED + " fuzz.runs=" + RUNS);
-        SpecGenerator generator = new SpecGenerator(SEED, search.url());
+        SpecGenerator generator = new SpecGenerator(SEED, search.url(), silent.url());
+        assertThat(generator.kindsOfCrds())
+                .as("add a new kind here and to SpecGenerator")
+                .containsExactlyInAnyOrderElementsOf(SpecGenerator.KINDS)
+                .containsExactlyInAnyOrderElementsOf(
+                        KINDS.stream().map(HasMetadata::getKind).toList());
         RawResources raw = new RawResources(client, namespace);
         for (int batch = 1; made < RUNS && operator.brokenInformers().isEmpty(); batch++) {
             specs.clear();
@@ -209,6 +222,7 @@ class FuzzTest extends OperatorTest {
         });
         // No garbage collector runs here.
         List.of(Deployment.class, Secret.class, Service.class).forEach(kind -> raw.deleteAll(kind, Labels.KIBANA));
+        raw.deleteAll(Secret.class, Labels.USER);
         CHILDREN.forEach(kind -> assertThat(raw.deleteAll(kind, Labels.CLUSTER).isAccepted())
                 .as("deleted: %s", kind.getSimpleName())
                 .isTrue());

@@ -182,6 +182,86 @@ class KubectlPluginTest {
     }
 
     @Test
+    void explainsAClusterContentWithItsObjects() {
+        withStatus("ClusterContent", "base", "{clusterRef: {name: es}, dryRun: true}", """
+                changes: [{action: Update, object: indexTemplates/logs}]
+                problems:
+                - {object: "roles/a|b\\nnode|x", reason: ObjectRefused, message: unknown privilege}
+                - {object: indices/old, reason: NeedsNewIndex, message: another type}
+                warnings: [{object: lifecyclePolicies/week, reason: DeletesIndices, message: a delete phase}]
+                conditions:
+                - {type: Stalled, status: "True", reason: ObjectRefused, message: two objects, lastTransitionTime: "2026-01-01T00:00:00Z"}
+                """);
+
+        assertThat(plugin("status").output()).containsPattern("(?m)^base ");
+        assertThat(plugin("status", "clustercontent/base").output())
+                .containsPattern("change +Update +indexTemplates/logs");
+        assertThat(plugin("why", "escontent/base").output())
+                .contains("What to do: see the reason of Elasticsearch")
+                .contains("  ObjectRefused roles/a|b\n    node|x: unknown privilege\n  NeedsNewIndex indices/old")
+                .contains("not made yet:\n  Update indexTemplates/logs", "Warnings:\n  DeletesIndices")
+                .doesNotContain("Nodes that wait");
+        assertThat(plugin("pause", "escontent/base").output()).contains("needs a cluster, a Kibana or");
+    }
+
+    @Test
+    void explainsAndCompletesAnElasticUser() {
+        withStatus("ElasticUser", "shop", "{clusterRef: {name: es}, roles: [writer]}", """
+                conditions:
+                - {type: Stalled, status: "True", reason: RoleMissing, message: no writer, lastTransitionTime: "2026-01-01T00:00:00Z"}
+                """);
+
+        assertThat(plugin("status").output()).containsPattern("(?m)^shop +es ");
+        assertThat(plugin("why", "esuser/shop").output()).contains("no writer", "What to do: create the role");
+        assertThat(plugin("connect", "esuser/shop").output()).contains("needs a cluster or a Kibana");
+        assertThat(server.plugin(folder, "__complete", "shardwright", "why", "-n", namespace, "esuser/")
+                        .output())
+                .contains("esuser/shop\n");
+    }
+
+    /** The bodies use names that the report shows in other kinds. */
+    @Test
+    void aReportHasTheNamesOfContentAndNoBody() throws Exception {
+        withStatus("ClusterContent", "base", """
+                {clusterRef: {name: es}, existing: Adopt,
+                 clusterSettings: {search.max_buckets: 20000, xpack.notification.slack.url: hidden-1},
+                 ingestPipelines: {name: {processors: [{set: {field: key, value: hidden-2}}]}},
+                 componentTemplates: {template: {name: hidden-3}}, indexTemplates: {logs: {version: hidden-4}},
+                 roles: {metadata: {name: hidden-5, labels: {key: hidden-6}}}, roleMappings: {rules: {path: hidden-7}},
+                 lifecyclePolicies: {rules: {key: hidden-8}}, indices: {storage: {aliases: {key: hidden-9}}}}""", """
+                problems: [{object: ingestPipelines/name, reason: ObjectRefused, message: "cannot parse [hidden-10]"}]
+                conditions:
+                - {type: Stalled, status: "True", reason: ObjectRefused, message: "[hidden-11]", lastTransitionTime: "2026-01-01T00:00:00Z"}
+                """);
+        event("ClusterContent", "base", "ObjectRefused", "cannot parse [hidden-12]");
+        withStatus(
+                "ElasticUser",
+                "shop",
+                "{clusterRef: {name: es, namespace: other}, roles: [writer], credential: ApiKey, rotateEvery: 2160h}",
+                "conditions: [{type: Ready, status: 'False', reason: NotGranted, message: no grant, lastTransitionTime: '2026-01-01T00:00:00Z'}]");
+        create(CLUSTER.formatted("es") + """
+                auth: {grants: [{namespace: shop, roles: [writer]}]}
+                secureSettings: [{secretName: keys, entries: [{key: a, path: s3.client.default.access_key}]}]
+                transport: {trustedCAs: [{configMapName: old, key: ca.pem}]}
+                takeover: {clusterUUID: pV0f5hJzQ1mXk3bA9tWcUg, seedHosts: [old-master], podLabels: {app: old}}
+                """.indent(2));
+
+        assertThat(plugin("report").exitCode()).isZero();
+
+        Map<String, String> files = PluginReport.in(folder);
+        assertThat(String.join("\n", files.values())).doesNotContain("hidden-");
+        assertThat(files.get("events.txt")).containsPattern("ObjectRefused +clustercontent/base +\\(removed\\)");
+        JsonNode items = new YAMLMapper().readTree(files.get("resources.yaml")).path("items");
+        assertThat(items.path(0).toString())
+                .contains("\"existing\":\"Adopt\"", "\"search.max_buckets\":20000", "\"logs\":\"(removed)\"")
+                .contains("ingestPipelines/name", "ObjectRefused");
+        assertThat(items.at("/1/spec").toString())
+                .contains("old-master", "ca.pem")
+                .doesNotContain("(removed)");
+        assertThat(items.path(2).toString()).contains("2160h", "no grant").doesNotContain("(removed)");
+    }
+
+    @Test
     void aClusterThatFormsIsNotPaused() {
         create(CLUSTER.formatted("new"));
         Kubectl pause = plugin("pause", "new");
@@ -595,6 +675,15 @@ class KubectlPluginTest {
         client.resource(cluster).inNamespace(namespace).patchStatus();
     }
 
+    private void withStatus(String kind, String name, String spec, String status) {
+        HasMetadata resource = client.resource(
+                        "apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec:\n%sstatus:\n%s"
+                                .formatted(kind, name, spec.indent(2), ("observedGeneration: 1\n" + status).indent(2)))
+                .item();
+        client.resource(resource).inNamespace(namespace).create();
+        client.resource(resource).inNamespace(namespace).patchStatus();
+    }
+
     private ElasticClusterSpec spec(String name) {
         return client.resources(ElasticCluster.class)
                 .inNamespace(namespace)
@@ -614,15 +703,19 @@ class KubectlPluginTest {
     }
 
     private void event(String cluster, String reason, String message) {
+        event("ElasticCluster", cluster, reason, message);
+    }
+
+    private void event(String kind, String name, String reason, String message) {
         client.resource(new EventBuilder()
                         .withNewMetadata()
-                        .withGenerateName(cluster + ".")
+                        .withGenerateName(name + ".")
                         .withNamespace(namespace)
                         .endMetadata()
                         .withNewInvolvedObject()
-                        .withKind("ElasticCluster")
+                        .withKind(kind)
                         .withNamespace(namespace)
-                        .withName(cluster)
+                        .withName(name)
                         .endInvolvedObject()
                         .withType("Warning")
                         .withReason(reason)

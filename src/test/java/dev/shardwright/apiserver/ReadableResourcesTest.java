@@ -34,6 +34,7 @@ class ReadableResourcesTest extends OperatorTest {
             "SnapshotSchedule", "{schedule: '0 2 * * *', template: {spec: {repositoryRef: {name: x}}}}",
             "Restore", "{snapshotRef: {name: x}}",
             "IndexLifecycle", "{clusterRef: {name: x}, indices: [x], rules: {closeAfter: 1d}}",
+            "ClusterContent", "{clusterRef: {name: x}, roles: {reader: {}}}",
             "Migration",
                     "{source: {clusterRef: {name: x}}, target: {clusterRef: {name: y}}, repository: {s3: {bucket: backups}}}");
 
@@ -62,7 +63,7 @@ class ReadableResourcesTest extends OperatorTest {
     @DisplayName("the CRDs accept no number that its type cannot hold")
     void numbers() {
         // This one is a long.
-        assertThat(new SpecGenerator(1, "").unboundedIntegers())
+        assertThat(new SpecGenerator(1, "", "").unboundedIntegers())
                 .containsExactly("SnapshotSchedule.startingDeadlineSeconds");
     }
 

@@ -60,6 +60,14 @@ class RightsTest extends OperatorTest {
                     age: {from: Creation}
                     requireSnapshot: {scheduleName: nightly}
                     """.formatted(search.url()));
+            apply("ClusterContent", "base", "{clusterRef: {name: es}, roles: {reader: {}}}");
+            apply("ElasticUser", "shop", "{clusterRef: {name: es}, roles: [reader]}");
+            RawResources raw = new RawResources(client, namespace);
+            patiently()
+                    .until(() -> raw.get("ClusterContent", "base")
+                                    .path("status")
+                                    .has("conditions")
+                            && raw.get("ElasticUser", "shop").path("status").has("conditions"));
             patiently().until(() -> statefulSet("es-master") != null && statefulSet("es-data") != null);
             patiently()
                     .until(() -> client.resources(Snapshot.class)

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 final class SpecGenerator {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** Specs to start from; %s is the address of a cluster that answers. */
+    /** Specs to start from; %s is the address of a cluster that answers, and %u of one that does not. */
     private static final Map<String, List<String>> VALID = Map.of(
             "ElasticCluster", List.of("""
                     version: 8.19.21
@@ -36,6 +37,55 @@ final class SpecGenerator {
                     nodePools:
                     - {name: m, replicas: 3, roles: [master], storage: {size: 1Gi}}
                     - {name: d, replicas: 2, roles: [data], storage: {size: 1Gi}, config: {a: 1}, podTemplate: {}}
+                    """, """
+                    version: 8.19.21
+                    clusterName: other
+                    auth:
+                      elasticUser: {secretName: login}
+                      userFiles: [{secretName: login}]
+                      grants: [{namespace: shop, roles: [viewer]}]
+                    secureSettings: [{secretName: login, entries: [{key: password, path: a.b}]}]
+                    http: {service: {type: LoadBalancer, pools: [m], loadBalancerSourceRanges: [10.0.0.0/8]}}
+                    nodePools:
+                    - {name: m, replicas: 1, roles: [master, data], service: {}, storage: {size: 1Gi, volumeAttributesClassName: fast}}
+                    - {name: none, replicas: 0, roles: [data], storage: {size: 1Gi}}
+                    """, """
+                    version: 8.19.21
+                    takeover: {clusterUUID: pV0f5hJzQ1mXk3bA9tWcUg, seedHosts: [old-master], podLabels: {app: old}}
+                    certificates: {authoritySecretName: login}
+                    transport: {trustedCAs: [{secretName: login, key: password}]}
+                    http: {tls: {clientAuthentication: Optional, clientCAs: [{configMapName: missing}]}}
+                    nodePools:
+                    - {name: m, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
+                    """),
+            "ClusterContent", List.of("""
+                    clusterRef: {name: probe}
+                    clusterSettings: {search.max_buckets: 20000}
+                    ingestPipelines: {tag: {processors: [{set: {field: a, value: b}}]}}
+                    lifecyclePolicies: {week: {phases: {delete: {min_age: 7d, actions: {delete: {}}}}}}
+                    roles: {reader: {indices: [{names: [logs], privileges: [read]}]}}
+                    roleMappings: {staff: {roles: [reader], enabled: true, rules: {field: {username: "*"}}}}
+                    indices: {products-1: {mappings: {properties: {name: {type: text}}}, aliases: {products: {}}}}
+                    """, """
+                    external: {url: "%s"}
+                    componentTemplates: {base: {template: {settings: {number_of_replicas: 1}}}}
+                    indexTemplates: {logs: {index_patterns: ["logs-*"], composed_of: [base]}}
+                    """, """
+                    external: {url: "%s"}
+                    dryRun: true
+                    existing: Adopt
+                    deletionPolicy: Delete
+                    componentTemplates: {base: {template: {}}}
+                    """),
+            "ElasticUser", List.of("""
+                    clusterRef: {name: probe}
+                    roles: [viewer]
+                    rotateEvery: 2160h
+                    """, """
+                    clusterRef: {name: probe, namespace: missing}
+                    roles: [superuser, reader]
+                    credential: ApiKey
+                    secretName: login
                     """),
             "SnapshotRepository", List.of("""
                     clusterRef: {name: probe}
@@ -44,7 +94,7 @@ final class SpecGenerator {
                     external: {url: "%s"}
                     fs: {location: /snap}
                     """, """
-                    external: {url: "http://localhost:1", credentialsSecretName: junk}
+                    external: {url: "%u", credentialsSecretName: junk}
                     deletionPolicy: Deregister
                     fs: {location: /snap}
                     """),
@@ -100,7 +150,7 @@ final class SpecGenerator {
                     cutover: {move: Wait, service: {name: search}}
                     """, """
                     source: {external: {url: "%s"}}
-                    target: {external: {url: "http://localhost:1"}}
+                    target: {external: {url: "%u"}}
                     repository: {s3: {bucket: backups}}
                     """));
 
@@ -114,7 +164,7 @@ final class SpecGenerator {
     private static final List<String> TIMES =
             List.of("@daily", "* * * * *", "0 0 30 2 *", "*/0 * * * *", "99 * * * *", "      ");
 
-    /** Values by field name, which the API server is likely to accept. */
+    /** Values by field name, which the API server is likely to accept. No address leads out of the test. */
     private static final Map<String, List<String>> TEXTS = Map.ofEntries(
             Map.entry("version", List.of("7.17.0", "8.0.0", "8.19.21", "9.99.99")),
             Map.entry("size", SIZES),
@@ -127,18 +177,22 @@ final class SpecGenerator {
             Map.entry("deleteAfter", AGES),
             Map.entry("start", List.of("00:00", "23:59", "24:00")),
             Map.entry("end", List.of("00:01", "5:00")),
+            Map.entry("rotateEvery", List.of("15m", "99999h99999m99999s", "1s", "90d")),
+            Map.entry("clusterUUID", List.of("pV0f5hJzQ1mXk3bA9tWcUg", "-V0f5hJzQ1mXk3bA9tWcU_", "_na_")),
+            Map.entry("loadBalancerSourceRanges", List.of("10.0.0.0/8", "::/0", "10.0.0.1")),
             Map.entry("maxAge", List.of("1h", "999999999999d", "1w")),
             Map.entry("scaleUpCooldown", List.of("10s", "9999h99999m", "1h30m")),
             Map.entry("scaleDownCooldown", List.of("10s", "9999h99999m999999s")),
             Map.entry(
                     "url",
                     List.of(
-                            "http://localhost:1",
-                            "http://[::1]:9",
-                            "http://a_b/x%20y",
-                            "https://é.example/ü",
-                            "http://h:99999",
-                            "http://localhost:1/a b",
+                            "%u",
+                            "%u/x%20y",
+                            "%u/ü",
+                            "%u/a b",
+                            "http://[::1]:99999",
+                            "http://a_b:99999",
+                            "https://é.example:99999",
                             "http://x|y",
                             "http://")),
             Map.entry("endpoint", List.of("minio:9000", "http://", "é", "https://s3.amazonaws.com")),
@@ -152,11 +206,13 @@ final class SpecGenerator {
 
     private final Random random;
     private final String address;
+    private final String silentAddress;
     private final Map<String, JsonNode> schemas = new LinkedHashMap<>();
 
-    SpecGenerator(long seed, String address) {
+    SpecGenerator(long seed, String address, String silentAddress) {
         this.random = new Random(seed);
         this.address = address;
+        this.silentAddress = silentAddress;
         try (Stream<Path> files = Files.list(Path.of("deploy", "crds"))) {
             for (Path file : files.filter(f -> f.toString().endsWith(".shardwright.dev.yaml"))
                     .toList()) {
@@ -188,12 +244,17 @@ final class SpecGenerator {
         }
     }
 
+    Set<String> kindsOfCrds() {
+        return schemas.keySet();
+    }
+
     String kind() {
         return pick(KINDS);
     }
 
     JsonNode spec(String kind) {
-        JsonNode spec = RawResources.yaml(pick(VALID.get(kind)).replace("%s", address));
+        JsonNode spec =
+                RawResources.yaml(pick(VALID.get(kind)).replace("%s", address).replace("%u", silentAddress));
         if (kind.equals("ElasticCluster") && random.nextBoolean()) {
             ((ObjectNode) spec.at("/nodePools/0")).set("podTemplate", podTemplate());
         }
@@ -228,6 +289,11 @@ final class SpecGenerator {
     private JsonNode value(String name, JsonNode schema) {
         if (random.nextInt(10) == 0) {
             return JSON.nullNode();
+        }
+        if (schema.path("additionalProperties")
+                .path("x-kubernetes-preserve-unknown-fields")
+                .asBoolean()) {
+            return bodies();
         }
         if (schema.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
             return name.equals("podTemplate") ? podTemplate() : map(3);
@@ -275,7 +341,7 @@ final class SpecGenerator {
 
     private String text(String name) {
         List<String> likely = TEXTS.getOrDefault(name, NAMES);
-        return random.nextInt(4) > 0 ? pick(likely) : junkText();
+        return random.nextInt(4) > 0 ? pick(likely).replace("%u", silentAddress) : junkText();
     }
 
     private String junkText() {
@@ -322,6 +388,29 @@ final class SpecGenerator {
         }
         return map;
     }
+
+    /** Objects of a ClusterContent by name. The fields that the operator reads have any values. */
+    private ObjectNode bodies() {
+        ObjectNode bodies = JSON.objectNode();
+        for (int i = random.nextInt(4); i > 0; i--) {
+            bodies.set(text("name"), random.nextInt(4) == 0 ? map(3) : fragment(BODY_KEYS));
+        }
+        return bodies;
+    }
+
+    private static final List<String> BODY_KEYS = List.of(
+            "_meta",
+            "metadata",
+            "template",
+            "composed_of",
+            "index_patterns",
+            "processors",
+            "policy",
+            "phases",
+            "roles",
+            "settings",
+            "mappings",
+            "aliases");
 
     private static final List<String> KEYS = List.of(
             "a",

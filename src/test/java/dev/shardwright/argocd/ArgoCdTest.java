@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -119,6 +120,7 @@ class ArgoCdTest {
                         SnapshotReason.values(),
                         KibanaReason.values(),
                         UserReason.values(),
+                        ContentReason.values(),
                         LifecycleReason.values())
                 .flatMap(Arrays::stream)
                 .map(Enum::name)

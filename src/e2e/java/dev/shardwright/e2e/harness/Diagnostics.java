@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.harness;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
@@ -27,6 +28,7 @@ final class Diagnostics {
     private static final int LOG_LINES = 400;
 
     private static final List<Class<? extends CustomResource<?, ?>>> KINDS = List.of(
+            ClusterContent.class,
             ElasticUser.class,
             SnapshotRepository.class,
             Snapshot.class,

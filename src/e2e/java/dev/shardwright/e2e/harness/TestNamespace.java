@@ -2,6 +2,8 @@ package dev.shardwright.e2e.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentSpec.DeletionPolicy;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.kubernetes.Labels;
@@ -215,6 +217,13 @@ public final class TestNamespace implements AutoCloseable {
                 .filter(m ->
                         m.getStatus() != null && !m.getStatus().blockedIndices().isEmpty())
                 .forEach(this::forceDeletion);
+        // The pods go first, and a ClusterContent would wait five minutes to remove its objects from an external
+        // cluster.
+        client.resources(ClusterContent.class).inNamespace(name).list().getItems().stream()
+                .filter(content -> content.getSpec().external() != null
+                        && content.getSpec().deletionPolicy() == DeletionPolicy.Delete)
+                .forEach(content -> client.resource(content)
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"deletionPolicy\": \"Retain\"}}"));
         // Delete the pods first: if a deleted namespace has running pods, Kubernetes checks it again only after half of
         // their grace period. Their data is no longer needed, so they get a grace period of one second.
         client.resources(Kibana.class).inNamespace(name).delete();

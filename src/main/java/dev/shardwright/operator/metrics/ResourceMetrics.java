@@ -6,11 +6,15 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus.FollowedTimes;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
@@ -32,6 +36,8 @@ final class ResourceMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceMetrics.class);
 
     private static final String SCHEDULE = "shardwright_snapshot_schedule_";
+    private static final String CONTENT = "shardwright_cluster_content_";
+    private static final String USER = "shardwright_elastic_user_";
 
     private static final List<Metric<?>> METRICS = List.of(
             new Metric<>(
@@ -73,9 +79,7 @@ final class ResourceMetrics {
                     SCHEDULE + "kept",
                     "Snapshots of a SnapshotSchedule that succeeded and are kept.",
                     SnapshotSchedule.class,
-                    schedule -> status(schedule)
-                            .map(SnapshotScheduleStatus::kept)
-                            .map(kept -> new Sample(namesOfResource(schedule), kept))),
+                    schedule -> count(schedule, SnapshotScheduleStatus::kept)),
             new Metric<>(
                     SCHEDULE + "last_success_timestamp_seconds",
                     "When the newest successful snapshot of a SnapshotSchedule ended, in seconds since 1970.",
@@ -95,7 +99,27 @@ final class ResourceMetrics {
                     SCHEDULE + "overdue_timestamp_seconds",
                     "When the last success is older than twice the time between two runs, in seconds since 1970.",
                     SnapshotSchedule.class,
-                    ResourceMetrics::overdue));
+                    ResourceMetrics::overdue),
+            new Metric<>(
+                    CONTENT + "declared_objects",
+                    "Objects and settings in the spec of a ClusterContent.",
+                    ClusterContent.class,
+                    content -> count(content, ClusterContentStatus::declared)),
+            new Metric<>(
+                    CONTENT + "applied_objects",
+                    "Objects and settings of a ClusterContent that need no change, and have no problem.",
+                    ClusterContent.class,
+                    content -> count(content, ClusterContentStatus::applied)),
+            new Metric<>(
+                    USER + "issued_timestamp_seconds",
+                    "When the password or API key of an ElasticUser was written to its Secret, in seconds since 1970.",
+                    ElasticUser.class,
+                    user -> time(user, ElasticUserStatus::issued)),
+            new Metric<>(
+                    USER + "next_rotation_timestamp_seconds",
+                    "When the password or API key of an ElasticUser is replaced, in seconds since 1970.",
+                    ElasticUser.class,
+                    user -> time(user, ElasticUserStatus::nextRotation)));
 
     private ResourceMetrics() {}
 
@@ -243,6 +267,20 @@ final class ResourceMetrics {
 
     private static Optional<Instant> at(ScheduledRun run) {
         return Optional.ofNullable(run).flatMap(r -> Timestamps.parse(r.at()));
+    }
+
+    private static <S> Stream<Sample> count(CustomResource<?, S> resource, Function<S, Integer> field) {
+        return status(resource)
+                .map(field)
+                .filter(Objects::nonNull)
+                .map(count -> new Sample(namesOfResource(resource), count));
+    }
+
+    private static <S> Stream<Sample> time(CustomResource<?, S> resource, Function<S, String> field) {
+        return status(resource)
+                .map(field)
+                .flatMap(text -> Timestamps.parse(text).stream())
+                .map(time -> new Sample(namesOfResource(resource), time.getEpochSecond()));
     }
 
     private static <S> Stream<S> status(CustomResource<?, S> resource) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.OverridableRule;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
@@ -13,6 +14,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -47,7 +49,9 @@ class ClientJsonTest {
             Restore.class,
             Migration.class,
             Kibana.class,
-            IndexLifecycle.class);
+            IndexLifecycle.class,
+            ClusterContent.class,
+            ElasticUser.class);
 
     private final KubernetesSerialization json = ClientJson.serialization();
 

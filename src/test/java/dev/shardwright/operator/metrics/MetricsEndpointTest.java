@@ -72,6 +72,21 @@ class MetricsEndpointTest {
                                 + "what=\"drill\"} " + (1794719340 + 2 * 7 * 24 * 3600));
     }
 
+    /** A cluster can have 500 users, and a ClusterContent 500 objects. */
+    @Test
+    void contentAndUsersHaveNoSeriesForEachObjectOrRole() {
+        assertThat(text.lines().filter(line -> line.contains("name=\"base\"")))
+                .containsExactly(
+                        "shardwright_cluster_content_declared_objects{namespace=\"prod\",name=\"base\"} 12",
+                        "shardwright_cluster_content_applied_objects{namespace=\"prod\",name=\"base\"} 11");
+        assertThat(text.lines().filter(line -> line.contains("name=\"shop\"")))
+                .hasSize(5)
+                .contains(
+                        "shardwright_elastic_user_issued_timestamp_seconds{namespace=\"prod\",name=\"shop\"} 1795312860",
+                        "shardwright_elastic_user_next_rotation_timestamp_seconds{namespace=\"prod\",name=\"shop\"} 1809172800");
+        assertThat(text).doesNotContain("shop-writer");
+    }
+
     @Test
     void clustersHaveTheNamesAndLabelsOfElasticsearchExporter() {
         String cluster = "{namespace=\"prod\",cluster=\"search\"";

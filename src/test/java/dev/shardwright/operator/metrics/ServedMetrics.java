@@ -2,9 +2,11 @@ package dev.shardwright.operator.metrics;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.elasticsearch.TestClients;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.target.Endpoint;
@@ -74,6 +76,29 @@ final class ServedMetrics implements AutoCloseable {
               lastMissed: {name: c, at: "2026-11-21T02:00:00Z"}
               lastProof: {name: d, at: "2026-11-15T05:09:00Z"}
             """;
+    private static final String CONTENT = """
+            apiVersion: shardwright.dev/v1alpha1
+            kind: ClusterContent
+            metadata: {namespace: prod, name: base}
+            status:
+              declared: 12
+              applied: 11
+              problems: [{object: roles/shop-writer, reason: ObjectRefused, message: unknown privilege}]
+            """;
+    private static final String USER = """
+            apiVersion: shardwright.dev/v1alpha1
+            kind: ElasticUser
+            metadata: {namespace: prod, name: shop}
+            spec: {clusterRef: {name: search}, roles: [shop-writer, viewer]}
+            status:
+              issued: "2026-11-22T02:01:00Z"
+              nextRotation: "2027-05-01T12:00:00Z"
+              missingRoles: [shop-writer]
+              conditions:
+              - {type: Ready, status: "False", reason: RoleMissing}
+              - {type: Reconciling, status: "False", reason: Done}
+              - {type: Stalled, status: "True", reason: RoleMissing}
+            """;
 
     private final HttpServer elasticsearch;
     private final HttpElasticsearch connection;
@@ -113,6 +138,10 @@ final class ServedMetrics implements AutoCloseable {
                 Serialization.unmarshal(EDITED, ElasticCluster.class),
                 Serialization.unmarshal(CLUSTER, ElasticCluster.class),
                 Serialization.unmarshal(SCHEDULE, SnapshotSchedule.class),
+                Serialization.unmarshal(CONTENT, ClusterContent.class),
+                Serialization.unmarshal(USER, ElasticUser.class),
+                named(new ClusterContent(), "without-status"),
+                named(new ElasticUser(), "without-status"),
                 named(new SnapshotRepository(), "without-status"),
                 named(new Kibana(), "without-status"));
     }
