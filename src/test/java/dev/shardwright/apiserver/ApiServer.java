@@ -78,6 +78,7 @@ public final class ApiServer {
         server = new KubeAPIServer(KubeAPIServerConfigBuilder.anAPIServerConfig()
                 .withTestDir(HOME.toString())
                 .withOfflineMode(true)
+                .withStartupTimeout((int) TIMEOUT.multipliedBy(3).toMillis())
                 .withApiServerVersion(VERSION)
                 .withApiServerFlags(List.of(
                         // As on OpenShift: setting an owner reference needs permissions.
