@@ -50,10 +50,13 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
             OwnerRule owners = records.read(run.resource());
             if (removes()) {
                 remove(owners, records);
-            } else {
+            } else if (!owners.own().released() && !owners.own().entries().isEmpty()) {
                 records.write(owners.own().release());
             }
         } catch (WaitingException e) {
+            if (e.reason() == ContentReason.NameTaken) {
+                return; // the record and the objects belong to another resource
+            }
             boolean isGone = references.isClusterGone(run.resource());
             if (!isGone && isWorthWaiting()) {
                 run.repeatAfter(RETRY);

@@ -22,9 +22,11 @@ import java.util.function.Predicate;
  * @param owner namespace and name of the resource
  * @param since when the resource was created. If two records have an object, the older resource manages it
  * @param released whether the resource was deleted. Others may then adopt its objects, and it can continue if it comes back
+ * @param origin the resource that has written it last; null if that is not known
  * @param entries by the text of the {@link ObjectId}
  */
-record ContentRecord(String owner, String since, String clusterUuid, boolean released, Map<String, Entry> entries) {
+record ContentRecord(
+        String owner, String since, String clusterUuid, boolean released, Origin origin, Map<String, Entry> entries) {
     private static final String PREFIX = "content-";
     private static final int LONGEST_OWNER = 150;
 
@@ -60,6 +62,19 @@ record ContentRecord(String owner, String since, String clusterUuid, boolean rel
 
         boolean isApplied() {
             return !spec.isEmpty();
+        }
+    }
+
+    /**
+     * Where a resource is. Namespace and name are unique only in one Kubernetes cluster.
+     *
+     * @param kubernetes see {@link ContentReferences#kubernetes}
+     * @param external whether it has spec.external
+     */
+    record Origin(String kubernetes, String uid, boolean external) {
+        /** Only one Kubernetes cluster runs an ElasticCluster, so a record from another one has moved with the volumes. */
+        boolean isNamesakeOf(Origin other) {
+            return (external || other.external) && !kubernetes.equals(other.kubernetes) && !uid.equals(other.uid);
         }
     }
 
@@ -116,23 +131,33 @@ record ContentRecord(String owner, String since, String clusterUuid, boolean rel
     ContentRecord with(Map<ObjectId, Entry> next) {
         Map<String, Entry> byText = new TreeMap<>();
         next.forEach((id, entry) -> byText.put(id.toString(), entry));
-        return new ContentRecord(owner, since, clusterUuid, false, byText);
+        return new ContentRecord(owner, since, clusterUuid, false, origin, byText);
     }
 
     /** The same with this entry for those objects that have none. */
     ContentRecord including(Collection<ObjectId> ids, Entry entry) {
         Map<String, Entry> all = new TreeMap<>(entries);
         ids.forEach(id -> all.putIfAbsent(id.toString(), entry));
-        return new ContentRecord(owner, since, clusterUuid, released, all);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, all);
     }
 
     ContentRecord without(Predicate<ObjectId> unwanted) {
         Map<String, Entry> rest = new TreeMap<>(entries);
         ids().stream().filter(unwanted).forEach(id -> rest.remove(id.toString()));
-        return new ContentRecord(owner, since, clusterUuid, released, rest);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, rest);
     }
 
     ContentRecord release() {
-        return new ContentRecord(owner, since, clusterUuid, true, entries);
+        return new ContentRecord(owner, since, clusterUuid, true, origin, entries);
+    }
+
+    ContentRecord from(Origin writer) {
+        return new ContentRecord(owner, since, clusterUuid, released, writer, entries);
+    }
+
+    /** A restore of the global state brings the records of the cluster that the snapshot is from. */
+    boolean isOfOtherCluster(Optional<String> uuid) {
+        return clusterUuid != null
+                && uuid.filter(own -> !own.equals(clusterUuid)).isPresent();
     }
 }

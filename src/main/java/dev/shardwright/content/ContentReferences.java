@@ -16,6 +16,9 @@ interface ContentReferences {
     /** Whether the resource can never reach its cluster again, by the answer of the API server. */
     boolean isClusterGone(ClusterContent content);
 
+    /** Distinguishes this Kubernetes cluster from others. It can change, but seldom. */
+    String kubernetes();
+
     /** Whether another ClusterContent of this name exists in the same namespace, for the same cluster. */
     boolean hasSibling(ClusterContent content, String name);
 

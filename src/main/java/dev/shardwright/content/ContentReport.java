@@ -34,8 +34,8 @@ record ContentReport(ClusterContent resource, Instant now) {
     /** It is usual that a cluster does not answer while it starts, or that the operator's privileges arrive late. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
 
-    /** The spec is too large. */
-    ClusterContentStatus refused(String message) {
+    /** The whole resource is refused. */
+    ClusterContentStatus refused(ContentReason reason, String message) {
         return with(
                 before().declared(null)
                         .applied(null)
@@ -44,7 +44,7 @@ record ContentReport(ClusterContent resource, Instant now) {
                         .warnings(List.of()),
                 "False",
                 STALLED,
-                ContentReason.InvalidSpec,
+                reason,
                 message);
     }
 

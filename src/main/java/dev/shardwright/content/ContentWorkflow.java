@@ -56,7 +56,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     public void run() {
         Optional<String> excess = Declared.excess(spec());
         if (excess.isPresent()) {
-            run.write(report().refused(excess.get()));
+            run.write(report().refused(ContentReason.InvalidSpec, excess.get()));
             run.repeatAfter(NEVER);
         } else if (references.mayNotKnowCluster(run.resource())) {
             run.repeatAfter(POLL);
@@ -158,7 +158,9 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
 
     @Override
     public ClusterContentStatus waiting(WaitingException why) {
-        return report().unknown(why.reason(), why.getMessage());
+        return why.reason() == ContentReason.NameTaken
+                ? report().refused(ContentReason.NameTaken, why.getMessage())
+                : report().unknown(why.reason(), why.getMessage());
     }
 
     private ClusterContentSpec spec() {

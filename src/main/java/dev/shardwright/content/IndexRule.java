@@ -84,7 +84,7 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
     }
 
     private Decision existing(ObjectId id, JsonNode body, StoredIndex index, Entry before, Action action) {
-        Differences found = new Differences(id, before);
+        Differences found = new Differences(id, before, hasUnknownPast(index, before));
         compareSettings(body.path("settings"), index, found);
         JsonNode mappings = body.path("mappings");
         String answer = MappingRule.digest(mappings, index.mappings());
@@ -110,6 +110,11 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
                 .map(write -> new Change(id, action, write, spec.equals(before.spec())))
                 .toList();
         return new Decision(Optional.of(entry), changes, found.problems, found.warnings);
+    }
+
+    /** A ClusterContent has created it, and no record shows what it has had: for example, it is from a snapshot. */
+    private static boolean hasUnknownPast(StoredIndex index, Entry before) {
+        return before.equals(Entry.APPLIED) && OwnerMark.of(index).isPresent();
     }
 
     private static void compareSettings(JsonNode settings, StoredIndex index, Differences found) {
@@ -166,15 +171,17 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
         final List<Finding> warnings = new ArrayList<>();
         final Set<String> seen = new TreeSet<>();
         private final Entry before;
+        private final boolean hasUnknownPast;
 
-        Differences(ObjectId id, Entry before) {
+        Differences(ObjectId id, Entry before, boolean hasUnknownPast) {
             this.id = id;
             this.before = before;
+            this.hasUnknownPast = hasUnknownPast;
         }
 
-        /** Whether the index has or has had something. It is remembered for as long as it is declared. */
+        /** Whether the index has something, or may have had it. It is remembered for as long as it is declared. */
         boolean hasHad(String what, boolean hasItNow) {
-            if (hasItNow || before.seen().contains(what)) {
+            if (hasItNow || hasUnknownPast || before.seen().contains(what)) {
                 seen.add(what);
             }
             return seen.contains(what);

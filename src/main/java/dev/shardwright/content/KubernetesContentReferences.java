@@ -10,16 +10,23 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
 import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.snapshot.RepositoryClusters;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -68,6 +75,20 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     @Override
     public boolean isClusterGone(ClusterContent content) {
         return deleted.isGone(namespace(content), content.getSpec().clusterRef());
+    }
+
+    /** Kubernetes has no identity that every user may read. The authority of its API server is the nearest to one. */
+    @Override
+    public String kubernetes() {
+        Config config = client.getConfiguration();
+        try {
+            String authority = config.getCaCertFile() == null
+                    ? config.getCaCertData()
+                    : Files.readString(Path.of(config.getCaCertFile()));
+            return Digest.ofText(Objects.requireNonNullElse(authority, config.getMasterUrl()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -19,8 +19,9 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
         Optional<JsonNode> stored = observed.find(id);
         Optional<String> mark = stored.flatMap(object -> OwnerMark.of(id.section(), object));
         boolean isForeign = stored.isPresent() && !owners.owns(id, mark);
-        Optional<Finding> refusal =
-                reservedRole(id, stored).or(() -> isForeign ? owners.refusal(id, mark) : Optional.empty());
+        Optional<Finding> refusal = reservedRole(id, stored)
+                .or(() -> stored.filter(object -> mark.isEmpty()).flatMap(object -> builtIn(id, body, object)))
+                .or(() -> isForeign ? owners.refusal(id, mark) : Optional.empty());
         if (refusal.isPresent()) {
             return Decision.refuse(refusal.get());
         }
@@ -68,6 +69,23 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
         return stored.filter(role -> role.at("/metadata/_reserved").asBoolean())
                 .map(role -> new Finding(
                         id, ContentReason.Reserved, "this role is built into Elasticsearch: choose another name"));
+    }
+
+    /** Elasticsearch writes its own templates and pipelines again if their version is missing or lower. Policies stay. */
+    private static Optional<Finding> builtIn(ObjectId id, JsonNode body, JsonNode stored) {
+        JsonNode version = stored.path("version");
+        boolean isWrittenAgain = id.section() != Section.Policies
+                && stored.at("/_meta/managed").asBoolean()
+                && version.isIntegralNumber()
+                && body.path("version").asLong(-1) < version.asLong();
+        return isWrittenAgain
+                ? Optional.of(new Finding(
+                        id,
+                        ContentReason.NameTaken,
+                        "it is built into Elasticsearch, which would write it again: choose another name. To replace it"
+                                + " until an upgrade, set existing: Adopt and give it a version of at least "
+                                + version))
+                : Optional.empty();
     }
 
     private static Optional<Finding> deletionWarning(ObjectId id, JsonNode body) {

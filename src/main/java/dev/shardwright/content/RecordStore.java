@@ -2,10 +2,14 @@ package dev.shardwright.content;
 
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.content.ContentRecord.Entry;
+import dev.shardwright.content.ContentRecord.Origin;
 import dev.shardwright.elasticsearch.content.ContentKind;
 import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.workflow.WaitingException;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,22 +26,58 @@ final class RecordStore {
         this.references = references;
     }
 
+    /** @throws WaitingException with NameTaken, if a resource in another Kubernetes cluster has the record */
     OwnerRule read(ClusterContent content) {
-        String owner = content.getMetadata().getNamespace() + "/"
-                + content.getMetadata().getName();
+        ObjectMeta resource = content.getMetadata();
+        String owner = resource.getNamespace() + "/" + resource.getName();
+        Origin origin = new Origin(
+                references.kubernetes(), resource.getUid(), content.getSpec().external() != null);
         List<ContentRecord> all = ContentRecord.in(cluster.require(DataApi::marks));
-        stored = all.stream().filter(record -> record.owner().equals(owner)).findFirst();
-        ContentRecord own = stored.orElseGet(() -> new ContentRecord(
-                owner,
-                content.getMetadata().getCreationTimestamp(),
-                cluster.ask(DataApi::identity).clusterUuid().orElse(null),
-                false,
-                Map.of()));
+        Optional<String> uuid = clusterUuid(all, content.getStatus());
+        Optional<ContentRecord> found =
+                all.stream().filter(record -> record.owner().equals(owner)).findFirst();
+        Optional<ContentRecord> ofCluster = found.filter(record -> !record.isOfOtherCluster(uuid));
+        ContentRecord own = ofCluster
+                .map(record -> continued(record, origin))
+                .orElseGet(() -> new ContentRecord(
+                        owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of()));
+        // A new UID alone is not worth a write.
+        stored = ofCluster
+                .map(record -> record.origin() != null
+                                && origin.kubernetes().equals(record.origin().kubernetes())
+                        ? record.from(origin)
+                        : record)
+                .or(() -> found.map(ContentRecord::release));
         List<ContentRecord> others = all.stream()
-                .filter(record -> !record.owner().equals(owner) && !record.released() && mayExist(record, content))
+                .filter(record -> !record.owner().equals(owner) && !record.isOfOtherCluster(uuid))
+                .filter(record -> !record.released() && mayExist(record, content))
                 .toList();
         return new OwnerRule(
                 withStatus(own, content.getStatus()), others, content.getSpec().existing());
+    }
+
+    /** The cluster is asked unless the status and all records agree. */
+    private Optional<String> clusterUuid(List<ContentRecord> all, ClusterContentStatus status) {
+        return Optional.ofNullable(status)
+                .map(ClusterContentStatus::clusterUUID)
+                .filter(uuid -> !all.isEmpty() && all.stream().allMatch(record -> uuid.equals(record.clusterUuid())))
+                .or(() -> cluster.ask(DataApi::identity).clusterUuid());
+    }
+
+    /** What a deleted resource in another Kubernetes cluster has left is not ours to remove. */
+    private static ContentRecord continued(ContentRecord record, Origin origin) {
+        if (record.origin() == null || !origin.isNamesakeOf(record.origin())) {
+            return record.from(origin);
+        }
+        if (record.released()) {
+            return record.without(id -> id.section() != Section.Indices).from(origin);
+        }
+        throw new WaitingException(
+                ContentReason.NameTaken,
+                "a ClusterContent with this namespace and name in another Kubernetes cluster manages content of this"
+                        + " cluster, so nothing is changed: give this one another name. If that resource no longer"
+                        + " exists, delete the component template " + SpecRule.OWN_TEMPLATES
+                        + ContentRecord.markName(record.owner()));
     }
 
     /** A resource whose finalizer was removed has not released its record. One elsewhere cannot be looked up. */

@@ -67,6 +67,7 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     final Set<String> siblings;
 
     boolean isClusterGone;
+    String kubernetes = "here";
     /** The writes to Elasticsearch, also those of records and those that were refused. */
     int sent;
 
@@ -104,8 +105,17 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
         return new ContentWorld(cluster, content, siblings, name, spec, 2);
     }
 
+    /** A ClusterContent of the same namespace and name in another Kubernetes cluster. */
+    ContentWorld namesake(String spec) {
+        ContentWorld other = new ContentWorld(cluster, content, new HashSet<>(), "first", spec, 3);
+        other.kubernetes = "elsewhere";
+        other.resource.getMetadata().setUid("other");
+        return other;
+    }
+
     static ClusterContentSpec spec(String yaml) {
-        return Serialization.unmarshal("clusterRef: {name: es}\n" + yaml, ClusterContentSpec.class);
+        String cluster = yaml.startsWith("external:") ? "" : "clusterRef: {name: es}\n";
+        return Serialization.unmarshal(cluster + yaml, ClusterContentSpec.class);
     }
 
     /** A user changes the spec. */
@@ -218,6 +228,11 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     @Override
     public boolean isClusterGone(ClusterContent resource) {
         return operator.kubernetes(() -> isClusterGone);
+    }
+
+    @Override
+    public String kubernetes() {
+        return kubernetes;
     }
 
     @Override
