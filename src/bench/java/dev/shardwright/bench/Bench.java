@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class Bench {
     private static final List<String> ORDER =
-            List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "shards", "start");
+            List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "shards", "content", "start");
 
     private Bench() {}
 
@@ -59,6 +59,7 @@ final class Bench {
     private static Section section(String name) {
         return switch (name) {
             case "compare" -> new CompareSection();
+            case "content" -> new ContentSection();
             case "one" -> new OneSection();
             case "passes" -> new PassesSection();
             case "shards" -> new ShardsSection();

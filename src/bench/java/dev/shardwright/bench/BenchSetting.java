@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** Durations and repetitions of the measurements. Use the system properties for a shorter run during development. */
 enum BenchSetting {
-    /** Pairs of quickstart clusters: the operator creates one, and the other is applied without the operator. */
+    /** Pairs of runs in the sections one and content: one run with the operator, and one without. */
     PAIRS("bench.pairs", 2),
     /** Seconds for which an idle green cluster is measured. */
     GREEN_IDLE("bench.green-idle", 120),
@@ -22,6 +22,8 @@ enum BenchSetting {
     ROUNDS("bench.rounds", 5),
     /** The maximum number of clusters with a simulated Elasticsearch. */
     SIMULATED("bench.simulated", 50),
+    /** Index templates, and users, in the section content. */
+    CONTENT("bench.content", 500),
     /** Starts of the operator. */
     STARTS("bench.starts", 5),
     /** Leader changes. Their duration varies, because the waiting replica reads the lease only periodically. */

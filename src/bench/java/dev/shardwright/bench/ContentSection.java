@@ -1,0 +1,128 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.HttpTrace;
+import dev.shardwright.e2e.harness.Requests;
+import dev.shardwright.e2e.harness.TestNamespace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures a ClusterContent and ElasticUsers at their limits, compared with a script. Each run has a new node. */
+final class ContentSection implements Section {
+    private static final double TIMES_SCRIPT = 1.5;
+    private static final int IDLE_REQUESTS = 10;
+    private static final int GROWTH = 15;
+
+    private final ContentLoad load = new ContentLoad(BenchSetting.CONTENT.number());
+    private final List<Double> ours = new ArrayList<>();
+    private final List<Double> byScript = new ArrayList<>();
+    private final List<Line> costs = new ArrayList<>();
+
+    @Override
+    public String name() {
+        return "content";
+    }
+
+    @Override
+    public String title() {
+        return "%1$d index templates and %1$d users, 1 node".formatted(load.size());
+    }
+
+    @Override
+    public List<Line> measure() {
+        try (Installation installation = Installation.fresh()) {
+            // The order alternates, because the speed of the machine changes. Only in its first run is the operator
+            // new.
+            for (int pair = 0; pair < BenchSetting.PAIRS.number(); pair++) {
+                if (pair % 2 == 0) {
+                    ours(installation, pair == 0);
+                    byScript(installation);
+                } else {
+                    byScript(installation);
+                    ours(installation, false);
+                }
+            }
+            double ratio = Figures.median(ours) / Figures.median(byScript);
+            List<Line> lines = new ArrayList<>(List.of(
+                    Line.of("seconds", "`apply` until all are ready, median", Figures.median(ours), "s")
+                            .detail("runs: " + ours),
+                    Line.of("seconds-by-script", "the same by a script", Figures.median(byScript), "s")
+                            .detail("runs: " + byScript),
+                    Line.of("ratio", "ratio", ratio, "", Goal.atMost(TIMES_SCRIPT))));
+            lines.addAll(costs);
+            return List.copyOf(lines);
+        }
+    }
+
+    private static ClusterManifest node() {
+        return ClusterManifest.load("single");
+    }
+
+    private void byScript(Installation installation) {
+        try (TestNamespace namespace = installation.namespace("script")) {
+            Cluster cluster = namespace.apply(node()).awaitGreen();
+            namespace.apply(node().put("/paused", "true")); // or the operator would remove the users
+            NoMoreWrites.await(installation);
+            try (ContentScript script = new ContentScript(cluster)) {
+                byScript.add(script.run(load));
+            }
+            Console.print("  by the script: %.1f s".formatted(byScript.getLast()));
+        }
+    }
+
+    private void ours(Installation installation, boolean first) {
+        try (TestNamespace namespace = installation.namespace("content")) {
+            Cluster cluster = namespace.apply(node()).awaitGreen();
+            NoMoreWrites.await(installation);
+            double before = installation.process().memory();
+            Instant began = Instant.now();
+            ours.add(load.byOperator(cluster));
+            Requests made = installation.requests(began, Instant.now()).writes();
+            Console.print("  by the operator: %.1f s, %s".formatted(ours.getLast(), made));
+            if (first) {
+                costs.add(Line.of("writes", "writes to the API server until then", made.size(), "")
+                        .detail(made.toString()));
+                idle(installation, cluster);
+                double after = installation.process().memory();
+                costs.add(Line.of("growth", "growth of resident memory", after - before, "MB", Goal.atMost(GROWTH))
+                        .detail("from %s MB to %s MB".formatted(Figure.text(before), Figure.text(after))));
+            }
+        }
+    }
+
+    /** The default time has one check for drift, which a single minute could miss. */
+    private void idle(Installation installation, Cluster cluster) {
+        HttpTrace trace = HttpTrace.start(cluster);
+        NoMoreWrites.await(installation);
+        Duration time = BenchSetting.GREEN_IDLE.seconds();
+        try (Elastic elastic = cluster.elastic()) {
+            long state = stateVersion(elastic);
+            Instant from = Instant.now();
+            Pause.of("idle", time);
+            Instant to = from.plus(time);
+            long changes = stateVersion(elastic) - state;
+            int writes = installation.requests(from, to).writes().size();
+            double requests = trace.requests(from, to) * 60.0 / time.toSeconds();
+
+            String during = "%s idle minutes: ".formatted(Figure.text(time.toSeconds() / 60.0));
+            costs.add(Line.of("idle-writes", during + "writes to the API server", writes, "", Goal.exactly(0)));
+            costs.add(Line.of("idle-changes", during + "changes of the cluster state", changes, "", Goal.exactly(0)));
+            costs.add(Line.of(
+                    "idle-requests",
+                    "requests to Elasticsearch in an idle minute",
+                    requests,
+                    "",
+                    Goal.atMost(IDLE_REQUESTS)));
+        }
+    }
+
+    private static long stateVersion(Elastic elastic) {
+        return elastic.get("/_cluster/state/version").required("version").asLong();
+    }
+}
