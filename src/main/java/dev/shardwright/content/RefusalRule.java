@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class RefusalRule {
     /** Elasticsearch has no type of error for these. */
     private static final Pattern OF_EXISTING_INDEX = Pattern.compile(
-            "non dynamic settings|not updateable|cannot be changed from|conflicts with existing mapper|can't merge"
+            "non dynamic setting|not updateable|cannot be changed from|conflicts with existing mapper|can't merge"
                     + "|Cannot update parameter|can't be updated");
 
     private RefusalRule() {}
@@ -24,7 +24,7 @@ final class RefusalRule {
 
     /** It advises to close the index. */
     private static String withoutAdvice(String answer) {
-        return answer.replaceFirst(" unless the `reopen`.*", "");
+        return answer.replaceFirst("( unless the `reopen`|(?<=]])\\. ).*", "");
     }
 
     /** Those of several settings that an answer names. */
