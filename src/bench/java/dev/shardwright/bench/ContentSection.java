@@ -106,7 +106,7 @@ final class ContentSection implements Section {
             Instant from = Instant.now();
             Pause.of("idle", time);
             Instant to = from.plus(time);
-            long changes = stateVersion(elastic) - state;
+            int changes = Math.toIntExact(stateVersion(elastic) - state);
             int writes = installation.requests(from, to).writes().size();
             double requests = trace.requests(from, to) * 60.0 / time.toSeconds();
 
