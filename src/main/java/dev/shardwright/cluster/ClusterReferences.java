@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentSpecBuilder;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -26,7 +27,16 @@ final class ClusterReferences {
         repositories = new ClusterResources<>(SnapshotRepository.class, context);
         kibanas = new ClusterResources<>(Kibana.class, context);
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
-        contents = new ClusterResources<>(ClusterContent.class, context);
+        contents = new ClusterResources<>(ClusterContent.class, context, ClusterReferences::removeBodies);
+    }
+
+    /** They can have 1 MB, and need much more as objects. */
+    private static void removeBodies(ClusterContent content) {
+        if (content.getSpec() != null) {
+            content.setSpec(ClusterContentSpecBuilder.builder()
+                    .clusterRef(content.getSpec().clusterRef())
+                    .build());
+        }
     }
 
     List<EventSource<?, ElasticCluster>> sources() {

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,8 +27,13 @@ public final class ClusterResources<R extends CustomResource<? extends HasCluste
 
     /** Creates the cache; the framework starts it. */
     ClusterResources(Class<R> kind, EventSourceContext<ElasticCluster> context) {
+        this(kind, context, resource -> {});
+    }
+
+    /** @param trimmer removes the fields that the cluster does not need */
+    ClusterResources(Class<R> kind, EventSourceContext<ElasticCluster> context, Consumer<R> trimmer) {
         this.source = new InformerEventSource<>(
-                InformerConfigurations.on(kind, ElasticCluster.class)
+                InformerConfigurations.on(kind, ElasticCluster.class, trimmer)
                         .withSecondaryToPrimaryMapper(ClusterResources::cluster)
                         .build(),
                 context);
