@@ -74,6 +74,24 @@ class ElasticUserApiServerTest extends OperatorTest {
     }
 
     @Test
+    void aLoginEndsWhileTheClusterIsPausedAndNoneBegins() {
+        create("es", SMALL);
+        apply("shop", USER);
+        apply("stays", USER);
+        patiently().untilAsserted(() -> assertThat(realm("users")).contains(username("shop_1"), username("stays_1")));
+        server.kubectl("patch", "-n", namespace, "esc", "es", "--type=merge", "-p", "{\"spec\": {\"paused\": true}}");
+        settle();
+        apply("later", USER);
+        patiently().until(() -> secret(ACCOUNTS).getData().containsKey(namespace + "_later"));
+
+        client.resource(user("shop")).delete();
+
+        patiently().untilAsserted(() -> assertThat(realm("users") + realm("users_roles"))
+                .contains(username("stays_1"))
+                .doesNotContain("shop", "later"));
+    }
+
+    @Test
     void aRestoredSecretGetsItsOwnerAndTheAuthorityAndKeepsItsPassword() {
         create("es", SMALL);
         apply("shop", USER);

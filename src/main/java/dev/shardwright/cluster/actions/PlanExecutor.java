@@ -10,7 +10,10 @@ import dev.shardwright.cluster.resources.ChildObject.Writer;
 import dev.shardwright.cluster.resources.ChildObjects;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.apply.DesiredObject;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
@@ -107,10 +110,27 @@ public final class PlanExecutor {
         }
         List<ApplyFailure> failures = new ArrayList<>(
                 plan.mayMaintain() ? maintain(cluster, seen, plan, credentials) : budgets.update(cluster, seen, plan));
+        if (!plan.mayMaintain()) {
+            endRevokedLogins(cluster, credentials).ifPresent(failures::add);
+        }
         if (hasZonesForPods(cluster, seen)) {
             apply(failures, cluster, new ClusterObjects(cluster).zones(seen.zones()));
         }
         return List.copyOf(failures);
+    }
+
+    /** A pause must not extend the access of an ElasticUser. If the accounts are not known, nothing ends. */
+    private Optional<ApplyFailure> endRevokedLogins(ElasticCluster cluster, Credentials credentials) {
+        return credentials
+                .stored()
+                .apply(UserNames.accounts(cluster.getMetadata().getName()))
+                .filter(secret -> Ownership.isOurs(cluster, secret))
+                .flatMap(Accounts::in)
+                .flatMap(accounts -> credentials.realmWithoutRevoked(cluster, accounts.logins(cluster)))
+                .flatMap(realm -> applier.apply(
+                        cluster,
+                        DesiredObject.of(Secret.class, realm),
+                        credentials.stored().apply(realm.getMetadata().getName())));
     }
 
     /** The zones were read for the key in the spec. New pods may still have another key. */

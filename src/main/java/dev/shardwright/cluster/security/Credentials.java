@@ -74,6 +74,14 @@ public record Credentials(
                 .presenting(clientCertificate(cluster));
     }
 
+    /** The stored realm in which ElasticUsers have no more than these logins; empty if that changes nothing. */
+    public Optional<Secret> realmWithoutRevoked(ElasticCluster cluster, List<Login> valid) {
+        Optional<Secret> realm = stored.apply(
+                        Names.fileRealm(cluster.getMetadata().getName()))
+                .filter(secret -> Ownership.isOurs(cluster, secret));
+        return new RealmSecret(cluster, realm, operatorPassword).withoutRevoked(valid);
+    }
+
     public Credentials withProblem(Problem problem) {
         return with(Stream.concat(problems.stream(), Stream.of(problem)).toList(), warnings);
     }

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.security.UserFile.Member;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -129,6 +131,52 @@ final class RealmSecret {
                 SecretData.of(cluster, Names.fileRealm(cluster.getMetadata().getName()), files);
         realm.getMetadata().getAnnotations().put(Labels.SOURCES, annotation(sources, files));
         return realm;
+    }
+
+    /**
+     * The stored Secret without the passwords and roles that ElasticUsers have lost. Nothing is added to it. Empty if they
+     * have lost nothing.
+     *
+     * @param valid the logins of all ElasticUsers
+     */
+    Optional<Secret> withoutRevoked(List<Login> valid) {
+        Map<String, List<String>> kept = valid.stream()
+                .filter(login -> login.password()
+                        .flatMap(password -> hashes.current(login.name(), password))
+                        .isPresent())
+                .collect(Collectors.toMap(Login::name, Login::roles, (first, second) -> first));
+        Map<String, String> files = new TreeMap<>(before);
+        files.put(USERS, linesOf(USERS, (user, hash) -> isOther(user) || kept.containsKey(user) ? hash : ""));
+        files.put(USERS_ROLES, linesOf(USERS_ROLES, (role, users) -> Stream.of(users.split(",", -1))
+                .filter(user ->
+                        isOther(user) || kept.getOrDefault(user, List.of()).contains(role))
+                .collect(Collectors.joining(","))));
+        return stored.filter(secret -> !files.equals(before)).map(secret -> {
+            Secret realm = SecretData.of(cluster, secret.getMetadata().getName(), files);
+            // It no longer fits the files, so they are created again when the spec is applied.
+            Labels.annotation(secret, Labels.SOURCES)
+                    .ifPresent(sources -> realm.getMetadata().getAnnotations().put(Labels.SOURCES, sources));
+            return realm;
+        });
+    }
+
+    private static boolean isOther(String user) {
+        return UserNames.accountOf(user).isEmpty();
+    }
+
+    /** A stored file with a new text after the colon of each line. A line whose text becomes empty is left out. */
+    private String linesOf(String file, BinaryOperator<String> change) {
+        return before.get(file)
+                .lines()
+                .map(line -> {
+                    String[] parts = line.split(":", 2);
+                    if (parts.length < 2) {
+                        return line + "\n";
+                    }
+                    String text = change.apply(parts[0], parts[1]);
+                    return text.isEmpty() && !parts[1].isEmpty() ? "" : parts[0] + ":" + text + "\n";
+                })
+                .collect(Collectors.joining());
     }
 
     /** It includes the files, so that manual changes of them are replaced. */
