@@ -2,7 +2,6 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.elasticsearch.target.Target;
-import dev.shardwright.kubernetes.Digest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Applications read ca.crt from the Secrets of their ElasticUsers. So a cluster that replaces its authorities waits until
+ * Applications read ca.crt and tls.crt from the Secrets of their ElasticUsers. So a cluster that replaces its authorities waits until
  * these Secrets have the next ones, and until Kubernetes has updated the mounted files.
  */
 public final class ApplicationTrust {
@@ -34,9 +33,9 @@ public final class ApplicationTrust {
                 .toList();
     }
 
-    /** Their order has no meaning for clients. */
+    /** Of the authorities, whose order has no meaning for clients, and of the client certificate. */
     public static String digest(Target target) {
-        return Digest.shortOf(authorities(target).stream().sorted().toList());
+        return KibanaTrust.digest(authorities(target).stream().sorted().toList(), target.clientCertificate());
     }
 
     /** Whether every application can have read the authorities that the cluster has now. */

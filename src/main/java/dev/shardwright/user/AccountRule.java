@@ -9,6 +9,7 @@ import dev.shardwright.cluster.users.Account.Issue;
 import dev.shardwright.cluster.users.Account.Issuer;
 import dev.shardwright.cluster.users.Account.Password;
 import dev.shardwright.cluster.users.AccountBuilder;
+import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Durations;
 import dev.shardwright.kubernetes.UserNames;
@@ -40,7 +41,7 @@ record AccountRule(ElasticUser user, KnownRoles roles, Instant now, Supplier<Str
      *
      * @param held what the Secret of the application has
      */
-    Account next(Optional<Account> stored, Optional<Issued> held) {
+    Account next(Accounts stored, Optional<Issued> held) {
         Account account = withRoles(of(stored, held));
         if (held.isPresent() && isNew(account, held.get())) {
             account = delivered(account, held.get());
@@ -78,13 +79,18 @@ record AccountRule(ElasticUser user, KnownRoles roles, Instant now, Supplier<Str
                 .orElse("");
     }
 
-    /** A resource with another UID is the same user only if it has the Secret of the earlier one, as after a restore. */
-    private Account of(Optional<Account> stored, Optional<Issued> held) {
+    /**
+     * A resource with another UID is the same user only if it has the Secret of the earlier one, as after a restore.
+     * Nodes accept the password of an earlier account for some time, and keys that are created with it have its roles.
+     */
+    private Account of(Accounts stored, Optional<Issued> held) {
         String uid = user.getMetadata().getUid();
-        return stored.filter(account -> account.uid().equals(uid) || held.isPresent())
+        String name = UserNames.account(user);
+        return Optional.ofNullable(stored.byName().get(name))
+                .filter(account -> account.uid().equals(uid) || held.isPresent())
                 .map(account -> AccountBuilder.builder(account).uid(uid).build())
                 .orElseGet(() ->
-                        Account.empty(user, user.getSpec().roles(), now, stored.isPresent() ? now.plus(LOADING) : now));
+                        Account.empty(user, user.getSpec().roles(), now, stored.knows(name) ? now.plus(LOADING) : now));
     }
 
     /** Keys that the application has created keep their privileges, so they end when it loses a role. */

@@ -7,7 +7,6 @@ import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.UserNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Reads and writes the {@link Accounts} of one cluster. It reads again only if the Secret may have changed. */
@@ -42,8 +41,7 @@ final class AccountStore {
             if (secret.isPresent() && !Ownership.isOurs(cluster, secret.get())) {
                 return Optional.empty();
             }
-            accounts = secret.flatMap(Accounts::in)
-                    .orElseGet(() -> new Accounts(random.get(), Optional.empty(), new TreeMap<>()));
+            accounts = secret.flatMap(Accounts::in).orElseGet(() -> Accounts.none(random.get()));
             current = true;
         }
         return Optional.of(accounts);

@@ -85,6 +85,8 @@ final class AdmissionRule {
                 Names.authorities(cluster),
                 Names.httpCertificates(cluster),
                 Names.transportCertificates(cluster),
+                Names.transportAuthority(cluster),
+                Names.clientCertificate(cluster),
                 Names.elasticUser(cluster),
                 Names.operatorUser(cluster),
                 Names.probeUser(cluster),

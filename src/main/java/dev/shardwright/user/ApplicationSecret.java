@@ -28,6 +28,8 @@ record ApplicationSecret(ElasticUser user, String sealKey) {
     private static final String PASSWORD = "password";
     private static final String API_KEY = "api-key";
     private static final String AUTHORITIES = "ca.crt";
+    private static final String CERTIFICATE = "tls.crt";
+    private static final String PRIVATE_KEY = "tls.key";
     private static final int PARTS_OF_SEAL = 4;
 
     /** Whether the operator may write it. Backup tools restore it with its label and without its owner. */
@@ -58,9 +60,13 @@ record ApplicationSecret(ElasticUser user, String sealKey) {
         if (target.tls()) {
             texts.put(AUTHORITIES, String.join("", ApplicationTrust.authorities(target)));
         }
+        target.clientCertificate()
+                .ifPresent(client -> texts.putAll(
+                        Map.of(CERTIFICATE, client.certificatePem(), PRIVATE_KEY, client.privateKeyPem())));
         Secret secret = SecretData.of(user, user.secretName(), texts);
         stored.map(Secret::getData).orElse(Map.of()).forEach((key, value) -> {
-            if (!List.of(URL, USERNAME, PASSWORD, API_KEY, AUTHORITIES).contains(key)) {
+            if (!List.of(URL, USERNAME, PASSWORD, API_KEY, AUTHORITIES, CERTIFICATE, PRIVATE_KEY)
+                    .contains(key)) {
                 secret.getData().put(key, value);
             }
         });

@@ -201,13 +201,13 @@ final class ClusterUsers implements AutoCloseable {
                     now());
             nodes.begin(realm.get().target().endpoints());
             Delivery.Means means =
-                    new Delivery.Means(realm.get(), connection, nodes, roles, secrets, accounts.sealKey());
+                    new Delivery.Means(cluster, realm.get(), connection, nodes, roles, secrets, accounts.sealKey());
             List<Result> results = deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
             if (unsaved.isEmpty()) {
                 update(trust(results));
             }
             if (store.exists()) {
-                sweep.run(connection, cluster, accounts.byName(), now()).ifPresent(this::doubtKeysBesides);
+                sweep.run(connection, cluster, accounts, now()).ifPresent(this::doubtKeysBesides);
             }
             results.forEach(
                     result -> reports.write(result.user(), result.report(), Optional.of(account(result.user()))));
@@ -221,10 +221,9 @@ final class ClusterUsers implements AutoCloseable {
             SortedMap<String, Account> next = new TreeMap<>();
             Instant now = now();
             for (ElasticUser user : admitted) {
-                Optional<Account> stored = Optional.ofNullable(accounts.byName().get(UserNames.account(user)));
                 next.put(
                         UserNames.account(user),
-                        new AccountRule(user, roles.known(), now, around.random()).next(stored, held(user)));
+                        new AccountRule(user, roles.known(), now, around.random()).next(accounts, held(user)));
             }
             Set<String> seen = users.stream()
                     .filter(user -> Unreadable.in(user).isEmpty())
@@ -235,7 +234,7 @@ final class ClusterUsers implements AutoCloseable {
                     next.put(name, account);
                 }
             });
-            accounts = new Accounts(accounts.sealKey(), trust, next);
+            accounts = accounts.with(trust, next);
             try {
                 store.save(cluster, accounts);
                 return Optional.empty();

@@ -1,15 +1,18 @@
 package dev.shardwright.user;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.CredentialType;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.cluster.Realms.Realm;
+import dev.shardwright.cluster.resources.PkiRealm;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyMark;
 import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
@@ -39,7 +42,13 @@ final class Delivery {
 
     /** What the deliveries of one cluster share. */
     record Means(
-            Realm realm, SecurityApi api, NodeLogins nodes, RoleCatalog roles, SecretLookup secrets, String sealKey) {}
+            ElasticCluster cluster,
+            Realm realm,
+            SecurityApi api,
+            NodeLogins nodes,
+            RoleCatalog roles,
+            SecretLookup secrets,
+            String sealKey) {}
 
     Delivery(Means means, ElasticUser user, Account account, Instant now) {
         this.means = means;
@@ -60,13 +69,22 @@ final class Delivery {
                         ? nextPassword()
                         : nextKey(current))
                 .or(() -> current);
-        wanted.map(issued -> secret.with(issued, means.realm().target(), stored))
+        wanted.map(issued -> secret.with(issued, target(), stored))
                 .filter(desired -> SecretPatch.isNeeded(desired, stored))
                 .ifPresent(desired -> means.secrets().write(user, desired, stored));
         Optional<Finding> notReady = wanted.filter(this::fitsSpec).isPresent()
                 ? whyNotUsable(wanted.get()).or(this::roleProblem).or(this::uncheckedRoles)
                 : work;
         return new UserReport(notReady, work, roles.missing(account.roles()));
+    }
+
+    /** All clients share one certificate. With a PKI realm it can be a login, which no grant covers. */
+    private Target target() {
+        Target target = means.realm().target();
+        boolean isGuest = !user.clusterNamespace().equals(user.getMetadata().getNamespace());
+        return target.clientCertificate().isPresent() && isGuest && PkiRealm.isIn(means.cluster())
+                ? target.presenting(Optional.empty())
+                : target;
     }
 
     /** A password is put back into a changed Secret. The value of a key is stored nowhere else. */

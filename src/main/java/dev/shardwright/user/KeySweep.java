@@ -2,6 +2,7 @@ package dev.shardwright.user;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.users.Account;
+import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.SecurityApi;
@@ -39,18 +40,19 @@ final class KeySweep {
     }
 
     /** Returns the IDs of the keys that stay valid; empty if it was not due or has failed. */
-    Optional<Set<String>> run(SecurityApi api, ElasticCluster cluster, Map<String, Account> accounts, Instant now) {
+    Optional<Set<String>> run(SecurityApi api, ElasticCluster cluster, Accounts accounts, Instant now) {
         if (sweptFor.entrySet().stream()
-                .anyMatch(before -> hasLostAccess(before.getValue(), accounts.get(before.getKey())))) {
+                .anyMatch(before ->
+                        hasLostAccess(before.getValue(), accounts.byName().get(before.getKey())))) {
             oftenUntil = now.plus(AccountRule.LOADING).plus(OFTEN);
         }
-        boolean changed = !accounts.equals(sweptFor)
+        boolean changed = !accounts.byName().equals(sweptFor)
                 || generation != cluster.getMetadata().getGeneration();
         if (!changed && now.isBefore(last.plus(pause(now)))) {
             return Optional.empty();
         }
         last = now;
-        sweptFor = Map.copyOf(accounts);
+        sweptFor = Map.copyOf(accounts.byName());
         generation = cluster.getMetadata().getGeneration();
         Reply<Set<String>> valid = api.keys(UserNames.PREFIX).then(outcome -> switch (outcome) {
             case Outcome.Accepted<List<KeyInfo>>(var keys) -> invalidate(api, keys, cluster, accounts);
@@ -69,7 +71,7 @@ final class KeySweep {
     }
 
     private static Reply<Set<String>> invalidate(
-            SecurityApi api, List<KeyInfo> keys, ElasticCluster cluster, Map<String, Account> accounts) {
+            SecurityApi api, List<KeyInfo> keys, ElasticCluster cluster, Accounts accounts) {
         Map<Boolean, List<String>> ends = keys.stream()
                 .collect(Collectors.partitioningBy(
                         key -> KeyRule.mustEnd(key, cluster, accounts),

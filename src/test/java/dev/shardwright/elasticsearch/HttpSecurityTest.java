@@ -28,7 +28,7 @@ class HttpSecurityTest {
     private static final Authentication.Basic OWNER = new Authentication.Basic("owner", "secret");
     private static final KeyMark MARK = new KeyMark("shop", "app", "uid", List.of("a\"b"));
     private static final String KEY = """
-            {"id":"%s","creation":1798346091482,"username":"u_1","metadata":{"shardwright":%s},"_sort":[1798346091482,2]}""";
+            {"id":"%s","creation":1798346091482,"username":"u_1","realm":"file1","metadata":{"shardwright":%s},"_sort":[1798346091482,2]}""";
 
     private TestServer server;
     private HttpSecurity security;
@@ -102,7 +102,7 @@ class HttpSecurityTest {
 
         assertThat(((Outcome.Accepted<List<KeyInfo>>) keys).value())
                 .hasSize(1001)
-                .endsWith(new KeyInfo("last", "u_1", Instant.ofEpochMilli(1798346091482L), List.of("a")));
+                .endsWith(new KeyInfo("last", "u_1", "file1", Instant.ofEpochMilli(1798346091482L), List.of("a")));
         assertThat(server.sent().getLast()).contains("\"search_after\":[1798346091482,2]");
     }
 

@@ -53,6 +53,8 @@ class AdmissionRuleTest {
             data/a   | roles: [""]                             | InvalidSpec
             data/a   | roles: []                               | InvalidSpec
             data/a   | roles: [a], secretName: es-probe-user   | InvalidSpec
+            data/a   | roles: [a], secretName: es-client-certificate  | InvalidSpec
+            data/a   | roles: [a], secretName: es-transport-authority | InvalidSpec
             """)
     void decides(String key, String spec, String result) {
         Map<String, Finding> refused =
@@ -124,7 +126,7 @@ class AdmissionRuleTest {
                         accounts.put(key.replace('/', '_'), account(user(key, "roles: [" + role + "]"))));
         accounts.put("shop_renamed", accounts.get("shop_granted"));
 
-        Secret stored = new Accounts("key", Optional.empty(), accounts).secret(CLUSTER);
+        Secret stored = Accounts.none("key").with(Optional.empty(), accounts).secret(CLUSTER);
 
         assertThat(Accounts.in(stored).orElseThrow().logins(CLUSTER))
                 .extracting(Login::name)

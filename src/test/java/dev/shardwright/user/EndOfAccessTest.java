@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,58 @@ class EndOfAccessTest {
         world.security.addKey(world.texts(SHOP).get("username"), Set.of("write"), List.of("reader"));
 
         world.ready(SHOP, "roles: [reader]");
+
+        assertThat(world.security.keys).isEmpty();
+    }
+
+    /** Nodes accept the earlier password, with its earlier roles, until they have loaded the realm. */
+    @Test
+    void aKeyWithAWithdrawnRoleEndsAlthoughTheUserIsAdmittedAgainAtOnce() {
+        world.grants(GRANT);
+        world.ready(SHOP, SPEC + "Password");
+        Authentication wide = world.login(SHOP);
+        world.grants("[{namespace: shop, roles: [reader]}]");
+        world.pass(Duration.ofSeconds(5));
+        world.apply(SHOP, "roles: [reader]");
+        world.pass(Duration.ofSeconds(30));
+
+        assertThat(world.privileges(wide)).contains("write");
+        world.security.addKey(world.texts(SHOP).get("username"), world.privileges(wide), List.of());
+        world.pass(Duration.ofSeconds(85));
+
+        assertThat(world.security.keys).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "elastic, file1",
+        "shardwright-kibana-logs, file1",
+        "shardwright-user-data_app_1, default_native",
+        "shardwright-user-data_app_keys, ldap1",
+        "shardwright-user-of_other-cluster_keys, file1",
+        "shardwright-user-of_other-cluster_1, file1"
+    })
+    void keysOfOthersStayAlsoIfARestoreBroughtThem(String owner, String realm) {
+        Authentication other = world.security.addKey(owner, realm, Set.of("all"), List.of("superuser"));
+
+        world.ready("data/app", SPEC + "ApiKey");
+        world.delete("data/app");
+        world.pass(TWO_MINUTES);
+
+        assertThat(world.acceptingNodes(other)).isEqualTo(3);
+        assertThat(world.security.keys).hasSize(1);
+    }
+
+    @Test
+    void aKeyOfADeletedUserEndsAgainWhenARestoreBringsItBack() {
+        world.ready("data/app", SPEC + "ApiKey");
+        Map<String, FakeSecurity.Key> snapshot = Map.copyOf(world.security.keys);
+        world.delete("data/app");
+        world.pass(Duration.ofMinutes(10));
+
+        world.restartOperator();
+        world.security.keys.putAll(snapshot);
+        world.pass(TWO_MINUTES);
 
         assertThat(world.security.keys).isEmpty();
     }

@@ -100,9 +100,13 @@ final class FakeSecurity implements SecurityApi {
 
     /** As an application or an administrator does it. */
     Authentication.ApiKey addKey(String owner, Set<String> privileges, List<String> mark) {
+        return addKey(owner, "file1", privileges, mark);
+    }
+
+    Authentication.ApiKey addKey(String owner, String realm, Set<String> privileges, List<String> mark) {
         String id = "key" + created++;
         String encoded = Base64.getEncoder().encodeToString((id + ":secret").getBytes(StandardCharsets.UTF_8));
-        keys.put(id, new Key(new KeyInfo(id, owner, clock.instant(), mark), encoded, privileges));
+        keys.put(id, new Key(new KeyInfo(id, owner, realm, clock.instant(), mark), encoded, privileges));
         return new Authentication.ApiKey(encoded);
     }
 

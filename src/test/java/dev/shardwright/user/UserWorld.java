@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.cluster.users.Accounts;
@@ -49,6 +50,7 @@ final class UserWorld {
     final Map<String, String> fileRoles = new TreeMap<>(Map.of("shardwright_operator", "manage"));
     final Map<String, Optional<RoleState>> roleStates = new HashMap<>();
     List<String> authorities = List.of(pem("first"));
+    Optional<IssuedCertificate> clientCertificate = Optional.empty();
     boolean paused;
     boolean hasOtherNodes;
 
@@ -217,12 +219,13 @@ final class UserWorld {
 
     Target target() {
         return new Target(
-                security.nodes.stream().map(node -> node.endpoint).toList(),
-                true,
-                "operator",
-                "secret",
-                authorities,
-                Optional.empty());
+                        security.nodes.stream().map(node -> node.endpoint).toList(),
+                        true,
+                        "operator",
+                        "secret",
+                        authorities,
+                        Optional.empty())
+                .presenting(clientCertificate);
     }
 
     Accounts accounts() {

@@ -10,14 +10,17 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.security.Login;
+import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,8 +32,14 @@ import java.util.TreeMap;
  * @param sealKey the key by which the operator recognizes what it has written to the Secrets of applications
  * @param trust the certificate authorities that all these Secrets have
  * @param byName the accounts, by {@link UserNames#account}
+ * @param former digests of the names of removed accounts, the latest last
  */
-public record Accounts(String sealKey, Optional<Distributed> trust, SortedMap<String, Account> byName) {
+public record Accounts(
+        String sealKey, Optional<Distributed> trust, SortedMap<String, Account> byName, List<String> former) {
+    /** Four times the accounts that a cluster can have, in 22 kB. */
+    private static final int MOST_FORMER = 2000;
+
+    private static final String FORMER = "former";
     private static final String SEAL_KEY = "seal-key";
     private static final String TRUST = "trust";
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -47,14 +56,41 @@ public record Accounts(String sealKey, Optional<Distributed> trust, SortedMap<St
     /** The digest of the authorities, and since when the Secrets have them. */
     public record Distributed(String digest, Instant since) {}
 
+    /** Those of a cluster that never had a user. */
+    public static Accounts none(String sealKey) {
+        return new Accounts(sealKey, Optional.empty(), new TreeMap<>(), List.of());
+    }
+
     /** Reads the Secret. A damaged account is left out, so that it affects no other. Empty if it has no key for seals. */
     public static Optional<Accounts> in(Secret secret) {
         SortedMap<String, Account> accounts = new TreeMap<>();
         Copies.of(secret.getData()).keySet().stream()
                 .filter(key -> key.contains("_"))
                 .forEach(key -> read(secret, key, Account.class).ifPresent(account -> accounts.put(key, account)));
+        List<String> former = SecretData.text(Optional.of(secret), FORMER).stream()
+                .flatMap(String::lines)
+                .toList();
         return SecretData.text(Optional.of(secret), SEAL_KEY)
-                .map(sealKey -> new Accounts(sealKey, read(secret, TRUST, Distributed.class), accounts));
+                .map(sealKey -> new Accounts(sealKey, read(secret, TRUST, Distributed.class), accounts, former));
+    }
+
+    /** The next version. It remembers the accounts that it no longer has. */
+    public Accounts with(Optional<Distributed> nextTrust, SortedMap<String, Account> next) {
+        SequencedSet<String> removed = new LinkedHashSet<>(former);
+        byName.keySet().stream()
+                .filter(name -> !next.containsKey(name))
+                .map(Digest::shortOf)
+                .forEach(removed::addLast);
+        return new Accounts(
+                sealKey,
+                nextTrust,
+                next,
+                removed.stream().skip(Math.max(0, removed.size() - MOST_FORMER)).toList());
+    }
+
+    /** Whether the cluster has this account, or has had it. */
+    public boolean knows(String name) {
+        return byName.containsKey(name) || former.contains(Digest.shortOf(name));
     }
 
     /**
@@ -79,6 +115,9 @@ public record Accounts(String sealKey, Optional<Distributed> trust, SortedMap<St
     public Secret secret(ElasticCluster cluster) {
         Map<String, String> texts = new TreeMap<>(Map.of(SEAL_KEY, sealKey));
         trust.ifPresent(distributed -> texts.put(TRUST, text(distributed)));
+        if (!former.isEmpty()) {
+            texts.put(FORMER, String.join("\n", former));
+        }
         byName.forEach((name, account) -> texts.put(name, text(account)));
         return SecretData.of(cluster, UserNames.accounts(cluster.getMetadata().getName()), texts);
     }

@@ -34,7 +34,7 @@ public final class HttpSecurity implements SecurityApi {
     private static final int MOST_KEYS = 50_000;
 
     private static final String QUERY = "/_security/_query/api_key?filter_path=count,api_keys.id,api_keys.username,"
-            + "api_keys.creation,api_keys._sort,api_keys.metadata." + MARK + ".roles";
+            + "api_keys.realm,api_keys.creation,api_keys._sort,api_keys.metadata." + MARK + ".roles";
 
     private final ClusterClient client;
     private Target target;
@@ -60,13 +60,14 @@ public final class HttpSecurity implements SecurityApi {
     private record Key(
             String id,
             String username,
+            String realm,
             long creation,
             Optional<JsonNode> metadata,
             @JsonProperty("_sort") JsonNode sort) {
         KeyInfo info() {
             List<String> roles = new ArrayList<>();
             metadata.ifPresent(all -> all.path(MARK).path("roles").forEach(role -> roles.add(role.asText())));
-            return new KeyInfo(id, username, Instant.ofEpochMilli(creation), List.copyOf(roles));
+            return new KeyInfo(id, username, realm, Instant.ofEpochMilli(creation), List.copyOf(roles));
         }
     }
 

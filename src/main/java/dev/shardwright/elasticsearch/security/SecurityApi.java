@@ -40,7 +40,8 @@ public interface SecurityApi extends AutoCloseable {
      * An API key.
      *
      * @param owner the name of its user
+     * @param realm the name of the realm of that user
      * @param roles those in its mark; none without a mark
      */
-    record KeyInfo(String id, String owner, Instant created, List<String> roles) {}
+    record KeyInfo(String id, String owner, String realm, Instant created, List<String> roles) {}
 }
