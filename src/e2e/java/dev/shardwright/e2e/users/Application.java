@@ -36,6 +36,9 @@ record Application(TestNamespace namespace, String secret) {
                     else
                       login=(--user "$(<username):$(<password)")
                     fi
+                    if [ -f tls.crt ]; then
+                      login+=(--cert tls.crt --key tls.key)
+                    fi
                     if answer=$(curl --silent --show-error --fail-with-body --max-time 90 --cacert ca.crt "${login[@]}" \\
                       --header Content-Type:application/json --data '{}' "$(<url)/orders/_doc" 2>&1); then
                       echo ok $(cat api-key password 2>/dev/null | cksum)
