@@ -163,8 +163,10 @@ class ElasticUserTest {
         assertThat(login(home, "by-password")).isEqualTo(before);
     }
 
+    /** With a new user, because the keys of one that has just come back end without a deletion. */
     private void deletionEndsAllAccess() {
-        String password = login(home, "by-password");
+        awaitReady(users.apply("ElasticUser", "leaving", USER), "leaving");
+        String password = login(home, "leaving");
         String created = curl(
                 password,
                 "--header Content-Type:application/json --data '{\"name\": \"own\"}'",
@@ -173,7 +175,7 @@ class ElasticUserTest {
         assertThat(logins)
                 .allMatch(login -> status(login, "/_security/_authenticate").equals("200"));
 
-        users.delete(ElasticUser.class, "by-password", SOON);
+        users.delete(ElasticUser.class, "leaving", SOON);
         users.delete(ElasticUser.class, "by-key", SOON);
 
         awaitRefused(logins);
