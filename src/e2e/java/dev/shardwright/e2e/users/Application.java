@@ -74,6 +74,15 @@ record Application(TestNamespace namespace, String secret) {
                 .hasSize(logins);
     }
 
+    /** The mounted files stay when their Secret is deleted, so it goes on with the same login. */
+    void awaitRefusal() {
+        Waiting.until(
+                "the status 401 for " + secret,
+                Duration.ofMinutes(2),
+                () -> Set.copyOf(results()).toString(),
+                () -> results().stream().anyMatch(line -> line.contains("error: 401")));
+    }
+
     private List<String> results() {
         return namespace
                         .pod(secret)

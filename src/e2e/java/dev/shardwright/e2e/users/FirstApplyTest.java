@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.users;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.content.ClusterContent;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class FirstApplyTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
+    private static final String USER = "clusterRef: {name: single}\nroles: [orders-writer]\n";
     private static final String CONTENT = """
             clusterRef: {name: single}
             roles:
@@ -48,17 +50,26 @@ class FirstApplyTest {
 
     @Test
     @Tag("full")
-    @DisplayName("the same Secret is enough if the cluster requires client certificates")
+    @DisplayName("7.17 requires client certificates: the Secret is enough, and a key still ends with its user")
     void clientCertificatesAreRequired(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
+        TestNamespace namespace = namespaces.open("user-certificate");
+        Resources users = new Resources(namespace).apply("ElasticUser", "by-key", USER + "credential: ApiKey");
 
-        applyAndWrite(namespaces.open("user-certificate"), SINGLE.put("/http/tls/clientAuthentication", "Required"));
+        applyAndWrite(
+                namespace, SINGLE.withVersion(AVAILABLE.major(7)).put("/http/tls/clientAuthentication", "Required"));
+        users.await(ElasticUser.class, "by-key", "Ready", "True", "Available", SOON);
+        Application withKey = Application.start(namespace, "by-key");
+        withKey.assertWritesWith(1);
+
+        users.delete(ElasticUser.class, "by-key", SOON);
+        withKey.awaitRefusal();
     }
 
     private static Cluster applyAndWrite(TestNamespace namespace, ClusterManifest manifest) {
         Resources resources = new Resources(namespace)
                 .apply("ClusterContent", "shop", CONTENT)
-                .apply("ElasticUser", "shop", "clusterRef: {name: single}\nroles: [orders-writer]");
+                .apply("ElasticUser", "shop", USER);
         Cluster cluster = namespace.apply(manifest).awaitGreen();
         resources.await(ClusterContent.class, "shop", "Ready", "True", "Applied", SOON);
         resources.await(ElasticUser.class, "shop", "Ready", "True", "Available", SOON);
