@@ -36,6 +36,9 @@ record Application(TestNamespace namespace, String secret) {
                     else
                       login=(--user "$(<username):$(<password)")
                     fi
+                    if [ -f tls.crt ]; then
+                      login+=(--cert tls.crt --key tls.key)
+                    fi
                     if answer=$(curl --silent --show-error --fail-with-body --max-time 90 --cacert ca.crt "${login[@]}" \\
                       --header Content-Type:application/json --data '{}' "$(<url)/orders/_doc" 2>&1); then
                       echo ok $(cat api-key password 2>/dev/null | cksum)
@@ -69,6 +72,15 @@ record Application(TestNamespace namespace, String secret) {
                 .as("writes of " + secret)
                 .allMatch(line -> line.startsWith("ok"))
                 .hasSize(logins);
+    }
+
+    /** The mounted files stay when their Secret is deleted, so it goes on with the same login. */
+    void awaitRefusal() {
+        Waiting.until(
+                "the status 401 for " + secret,
+                Duration.ofMinutes(2),
+                () -> Set.copyOf(results()).toString(),
+                () -> results().stream().anyMatch(line -> line.contains("error: 401")));
     }
 
     private List<String> results() {
