@@ -36,7 +36,12 @@ final class Commands {
                     .filter(command -> script.contains("\n" + command + "() {"))
                     .forEach(command -> names.add("commands of the plugin", command));
         }
-        names.add("kinds of the plugin", find("(?m)^ +(\\w+)/\\* \\| ", script));
+        for (String kind : find("(?m)^[A-Z]\\w+ [a-z]+ (es[a-z]+)$", script)) {
+            // The name is checked after the kind is accepted, and before any request.
+            if (runner.run(plugin, "why", kind + "/").output().contains("has no name")) {
+                names.add("kinds of the plugin", kind);
+            }
+        }
         for (String flag : find(FLAG, runner.run(plugin, "help").output() + " -h --help")) {
             // The first "help" is the value of a flag that needs one.
             if (runner.run(plugin, flag, "help", "help").code() == 0) {
