@@ -368,6 +368,23 @@ class KubectlPluginTest {
     }
 
     @Test
+    void connectHasAClientCertificateIfTheClusterRequiresOne() throws IOException {
+        useKubectl(RECORDING_KUBECTL);
+        create(CLUSTER.formatted("es")
+                .replaceFirst("(?m)^spec:\n", "spec:\n  http: {tls: {clientAuthentication: Required}}\n"));
+        secret("es-http-certs", Map.of("ca.crt", "authority"));
+        secret("es-elastic-user", Map.of("password", PASSWORD));
+        secret("es-client-certificate", Map.of("tls.crt", "certificate", "tls.key", "private"));
+
+        plugin("connect", "es");
+
+        assertThat(folder.resolve("kept/tls.crt")).hasContent("certificate");
+        assertThat(folder.resolve("kept/tls.key")).hasContent("private");
+        assertThat(Files.readString(folder.resolve("kept/curl")))
+                .containsPattern("cert = \".*/tls.crt\"\nkey = \".*/tls.key\"\n");
+    }
+
+    @Test
     void consoleOpensTheBrowserOfADesktop() throws IOException {
         useKubectl("""
                 #!/bin/bash
