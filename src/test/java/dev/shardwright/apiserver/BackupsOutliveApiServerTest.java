@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("backups outlive their Kubernetes objects")
 @Controllers({SnapshotRepository.class, Snapshot.class, SnapshotSchedule.class})
 class BackupsOutliveApiServerTest extends BackupTest {
-    private static final String UNINSTALL = "kubectl delete eskb,";
+    private static final String UNINSTALL = "kubectl delete escontent,";
 
     /** The first scheduled time. It is always at least two hours after the start of the test. */
     private final LocalDateTime first =
