@@ -847,7 +847,8 @@ spec:
                     - name
                 paused:
                   description: "true: the operator changes nothing in this cluster,\
-                    \ but still updates the status and removes its own shutdown registrations.\
+                    \ but still updates the status, removes its own shutdown registrations,\
+                    \ ends the access of ElasticUsers, and applies ClusterContents.\
                     \ Default false."
                   type: boolean
                 placement:

@@ -117,7 +117,7 @@ public record ElasticClusterSpec(
         Update update,
 
         @JsonPropertyDescription(
-                "true: the operator changes nothing in this cluster, but still updates the status and removes its own shutdown registrations. Default false.")
+                "true: the operator changes nothing in this cluster, but still updates the status, removes its own shutdown registrations, ends the access of ElasticUsers, and applies ClusterContents. Default false.")
         Boolean paused,
 
         @JsonPropertyDescription("true: all nodes are stopped at the same time, without draining, and their volumes"
