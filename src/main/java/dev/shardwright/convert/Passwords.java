@@ -2,6 +2,7 @@ package dev.shardwright.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Recognizes passwords that are written into a manifest. The output can end up in Git or in a log, so it has none. */
 final class Passwords {
@@ -14,7 +15,29 @@ final class Passwords {
     private static final Pattern REFERENCE = Pattern.compile("(?i)|true|false|[$][({][\\w.]+[)}]");
     private static final Pattern FILE = Pattern.compile("/[\\w./-]+[.](json|pem|key)");
 
+    /** Not a variable, a path, the output of a command, or a placeholder of another tool. */
+    private static final String LITERAL = "[\"']?+(?!ENC\\[)[^\\s$/`%{(<\"'\\\\]";
+
+    /** Only certain forms, because a script has these words also in its messages. */
+    private static final Pattern IN_SCRIPT = Pattern.compile("(?i)://[^/@\\s:]*+:(?=[^/@\\s]++@)" + LITERAL
+            + "|\\s(-u|--user)[ =]*+[\"']?+(?!\\d)[\\w.-]++:" + LITERAL
+            + "|(password|passwd|api[_.-]?key)(=|\"\\s*+:\\s*+(?=\"))" + LITERAL
+            + "|\\becho (-n )?+" + LITERAL + "[^|;\\n]{0,500}+[|]\\s*+\\S{0,100}-keystore add");
+
     private Passwords() {}
+
+    /** For a command line, a hook, a probe or an annotation. */
+    static boolean inScript(String name, JsonNode value) {
+        // A longer name, as in the annotations of Vault, says where a password is.
+        String prefix = name.matches("(.*[./])?password") ? "password=" : " ";
+        return IN_SCRIPT.matcher(prefix + words(value)).find();
+    }
+
+    private static String words(JsonNode value) {
+        return value.isContainerNode()
+                ? value.valueStream().map(Passwords::words).collect(Collectors.joining(" "))
+                : value.asText("");
+    }
 
     static boolean in(String name, JsonNode value) {
         if (value.isObject()) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +51,7 @@ final class PodOverlay {
         PodOverlay overlay = new PodOverlay(pod, target);
         overlay.skipDefaults();
         overlay.refuseWhatCannotRun();
+        overlay.refusePasswordsInScripts();
         overlay.renameVolumes();
         overlay.refuseMountsWithoutVolume();
         overlay.refuseWhatTheOperatorRefuses();
@@ -101,6 +103,24 @@ final class PodOverlay {
                         !container.equals(pod.main()) && !container.get("image").exists())
                 .forEach(container -> container.refuse(
                         "it has no image. Set one, or name it " + target.container() + " to change that container"));
+    }
+
+    /** Another container is left out as a whole, because it would do something else without its command. */
+    private void refusePasswordsInScripts() {
+        String wayOut = "it has a password or a key, which is not printed. Put that into a Secret, and add this to"
+                + " podTemplate with a reference to the Secret";
+        Predicate<Field> hasPassword = field -> Passwords.inScript(field.key(), field.rest());
+        for (Field container : pod.containers()) {
+            Stream.of("command", "args", "lifecycle", "readinessProbe", "livenessProbe", "startupProbe")
+                    .map(container::get)
+                    .filter(hasPassword)
+                    .map(field -> container.equals(pod.main()) ? field : container)
+                    .distinct()
+                    .forEach(part -> part.refuse(wayOut));
+        }
+        pod.template().get("metadata", "annotations").entries().stream()
+                .filter(hasPassword)
+                .forEach(annotation -> annotation.refuse(wayOut));
     }
 
     private void renameVolumes() {

@@ -3,6 +3,7 @@ package dev.shardwright.convert;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,8 @@ final class ResourceMetadata {
     private static final Pattern OF_TOOLS =
             Pattern.compile("kubectl.kubernetes.io/(last-applied-configuration|restartedAt)"
                     + "|(meta.)?helm.sh/.*|app.kubernetes.io/managed-by|argocd.argoproj.io/tracking-id"
+                    + "|argocd.argoproj.io/instance|(kustomize|helm).toolkit.fluxcd.io/(name|namespace)"
+                    + "|applyset.kubernetes.io/part-of|kapp.k14s.io/(app|association|identity|original.*)"
                     + "|(common|elasticsearch|kibana|association).k8s.elastic.co/.*"
                     + "|eck.k8s.elastic.co/(orchestration-hints|client-authentication-required)");
     private static final Pattern OF_ECK = Pattern.compile("eck.k8s.(alpha.)?elastic.co/.*");
@@ -62,6 +65,11 @@ final class ResourceMetadata {
                     .orElse(List.of());
             for (Field entry : metadata.get(kind).entries()) {
                 if (entry.key().endsWith("/propagate-annotations")) {
+                    continue;
+                }
+                // Argo CD can mark its objects with this label, and prunes each that has it and is not in Git.
+                if (entry.isLive() && entry.key().equals(Labels.INSTANCE)) {
+                    entry.skip();
                     continue;
                 }
                 if (OF_ECK.matcher(entry.key()).matches()) {

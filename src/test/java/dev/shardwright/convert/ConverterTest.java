@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConverterTest {
     private static final String ALL = "dev.shardwright.convert.Manifests#names";
@@ -32,6 +33,7 @@ class ConverterTest {
             ''                                             | /update/maxSurge          | 3
             config: {node: {store.allow_mmap: false}}      | /kernel/maxMapCount/mode  | "DisableMmap"
             config: {node.ingest: false, node.ml: "false"} | /nodePools/0/roles        | ["master","data","remote_cluster_client","transform"]
+            podTemplate: {metadata: {annotations: {example.com/inject-db-password: kv/db}}} | /nodePools/0/podTemplate/metadata/annotations | {"example.com/inject-db-password":"kv/db"}
             config: {cluster.name: old}                    | /clusterName              | "old"
             config: {xpack.security.http.ssl.client_authentication: optional} | /http/tls/clientAuthentication | "Optional"
             podTemplate: {spec: {containers: [{name: elasticsearch, env: [{name: ES_JAVA_OPTS, value: -Xmx1g -Xmx786432k}]}]}} | /nodePools/0/heap | "768Mi"
@@ -43,6 +45,25 @@ class ConverterTest {
 
         assertThat(conversion.resources().getFirst().at("/spec" + pointer)).hasToString(expected);
         assertThat(conversion.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spec: {containers: [{name: exporter, image: e, args: ['--es.uri=https://elastic:%s@localhost:9200']}]}",
+                "spec: {containers: [{name: agent, image: a, args: ['--password=%s']}]}",
+                "spec: {initContainers: [{name: a, command: [sh, -c, 'echo -n \"%s\" | bin/elasticsearch-keystore add -x a.b']}]}",
+                "spec: {containers: [{name: elasticsearch, lifecycle: {postStart: {exec: {command: [curl, -u, 'elastic:%s']}}}}]}",
+                "metadata: {annotations: {example.com/checks: '[{\"password\": \"%s\"}]'}}",
+                "metadata: {annotations: {co.elastic.metrics/password: '%s'}}"
+            })
+    void passwordInACommandOrAnAnnotationIsNotPrinted(String template) {
+        Conversion literal = eck("podTemplate: {" + template.formatted("never-printed") + "}");
+        Conversion reference = eck("podTemplate: {" + template.formatted("${FROM_SECRET}") + "}");
+
+        assertThat(literal.resources() + " " + literal.warnings()).doesNotContain("never-printed");
+        assertThat(literal.warnings().toString()).contains("it has a password");
+        assertThat(reference.resources().toString()).contains("${FROM_SECRET}");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -234,6 +235,50 @@ class PreflightTest {
         assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
         assertThat(world.api.require(Kind.CLUSTER, "renamed").text("/spec/clusterName"))
                 .isEqualTo(fixture.clusterName);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ECK", "ELASTIC_CHART"})
+    @DisplayName("no new object gets a label by which a tool would prune it")
+    void dropsTrackingLabels(Fixture fixture) {
+        World world = quiet(fixture, false);
+        Stream.of(Kind.ECK, Kind.STATEFUL_SET, Kind.SERVICE).forEach(kind -> world.api
+                .all(kind)
+                .forEach(object -> world.api.edit(kind, object.name(), json -> json.withObject("/metadata/labels")
+                        .put("team", "search")
+                        .put("app.kubernetes.io/instance", "tracked")
+                        .put("argocd.argoproj.io/instance", "tracked")
+                        .put("kustomize.toolkit.fluxcd.io/name", "tracked")
+                        .put("applyset.kubernetes.io/part-of", "tracked")
+                        .put("kapp.k14s.io/app", "tracked"))));
+        ObjectNode resource = printedResource(world);
+        assertThat(resource.at("/metadata/labels/team").asText()).isEqualTo("search");
+        assertThat(resource.toString()).doesNotContain("tracked");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /metadata/annotations          | eck.k8s.elastic.co/downward-node-labels | example.com/rack | example.com/rack
+            /spec/nodeSets/0/zoneAwareness | topologyKey                             | example.com/room | example.com/room
+            /spec/nodeSets/0/zoneAwareness | topologyKey                             | ''               | topology.kubernetes.io/zone
+            """)
+    @DisplayName("old pods that start only with annotations from ECK need the user's consent")
+    void podsWaitForEck(String object, String field, String value, String annotation) {
+        World world = quiet(Fixture.ECK, true);
+        world.api.edit(Kind.ECK, "shop", json -> json.withObject(object).put(field, value));
+        choose(world, choices -> choices.acceptChanges(false));
+        assertThat(world.forwards()).isEqualTo(Ending.REFUSED);
+        assertThat(world.output()).contains("kubectl -n search annotate pod POD " + annotation + "=VALUE");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ECK", "ELASTIC_CHART"})
+    @DisplayName("what must be done before the old objects are removed is printed before the commands")
+    void warnsBeforeRemoval(Fixture fixture) {
+        World world = new World(fixture, true, 1);
+        assertThat(world.forwards()).isEqualTo(Ending.DONE);
+        assertThat(world.output()).containsSubsequence("an empty cluster", "kubectl -n search delete");
+        assertThat(world.output().contains("elasticsearchRef")).isEqualTo(fixture == Fixture.ECK);
     }
 
     @Test

@@ -96,6 +96,13 @@ public final class Outline {
                         + "secret -l owner=helm,name=RELEASE   # not helm uninstall: it deletes the Services and Secrets that clients use\n";
         return "The takeover is finished: the operator runs ElasticCluster " + record.cluster() + ".\n"
                 + "takeover --print-resource shows it for your repository. The volumes keep the reclaim policy Retain.\n"
+                + "First take the old cluster out of Argo CD, Flux and your scripts, without pruning. If it is applied again"
+                + " after the commands below, it starts an empty cluster and takes the Services back.\n"
+                + (record.sourceKind() == SourceKind.ECK
+                        ? "ECK disconnects each Kibana, Beat or agent whose elasticsearchRef names "
+                                + record.sourceName()
+                                + " when that is deleted. Give them the address and a user first.\n"
+                        : "")
                 + "The old objects have no pods and no volumes. Remove them, in this order:\n" + removal
                 + delete + "pvc --ignore-not-found " + claims;
     }

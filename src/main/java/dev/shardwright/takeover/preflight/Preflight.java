@@ -28,6 +28,7 @@ public record Preflight(Findings findings, Optional<TakeoverRecord> record, List
         ClusterChecks.check(survey, findings);
         VolumeChecks.check(survey, findings);
         TransportChecks.check(survey, findings);
+        EckChecks.check(survey, findings);
 
         List<KubeObject> copies = new ArrayList<>();
         Optional<TakeoverRecord> record = Draft.of(survey, findings).map(draft -> {

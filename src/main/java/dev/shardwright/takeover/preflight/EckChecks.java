@@ -1,0 +1,45 @@
+package dev.shardwright.takeover.preflight;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.source.SourceKind;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks whether ECK's pods can start without ECK, as they must on the way back. */
+final class EckChecks {
+    private static final String LABELS_OF_HOST = "eck.k8s.elastic.co/downward-node-labels";
+    private static final String ZONE = "topology.kubernetes.io/zone";
+
+    private EckChecks() {}
+
+    static void check(Survey survey, Findings findings) {
+        survey.namespace()
+                .get(Kind.ECK, survey.source().name())
+                .filter(any -> survey.source().kind() == SourceKind.ECK)
+                .map(EckChecks::awaitedAnnotations)
+                .filter(keys -> !keys.isEmpty())
+                .ifPresent(keys -> findings.change("An old pod that starts again, as in a rollback, waits in its init"
+                        + " container for annotations that only ECK sets. Give each such pod the values of these labels"
+                        + " of its host: kubectl -n " + survey.namespace().name() + " annotate pod POD "
+                        + keys.stream().map(key -> key + "=VALUE").collect(Collectors.joining(" "))));
+    }
+
+    private static List<String> awaitedAnnotations(KubeObject resource) {
+        Stream<String> ofZones = resource.at("/spec/nodeSets")
+                .valueStream()
+                .map(set -> set.path("zoneAwareness"))
+                .filter(JsonNode::isObject)
+                .map(zones -> zones.path("topologyKey").asText(""))
+                .map(key -> key.isEmpty() ? ZONE : key);
+        Stream<String> listed = Stream.of(
+                resource.annotations().getOrDefault(LABELS_OF_HOST, "").split(","));
+        return Stream.concat(listed, ofZones)
+                .map(String::strip)
+                .filter(key -> !key.isEmpty())
+                .distinct()
+                .toList();
+    }
+}
