@@ -60,9 +60,10 @@ class ServicesTest {
         awaitHttpEndpoints(cluster, Set.of(DATA));
         awaitEndpoints(cluster, POOL_SERVICE, Set.of(DATA));
         Waiting.until(
-                "an answer with a certificate for " + POOL_SERVICE, A_FEW_NODES, cluster::progress, () -> askByName(
-                                cluster, POOL_SERVICE)
-                        .contains(DATA));
+                "an answer with a certificate for " + POOL_SERVICE,
+                A_FEW_NODES,
+                () -> askByName(cluster, POOL_SERVICE),
+                () -> askByName(cluster, POOL_SERVICE).contains(DATA));
 
         namespace.apply(ofData.put("/http", "{service: {pools: [master]}}"));
         awaitHttpEndpoints(cluster, Set.of(MASTER));
@@ -91,7 +92,7 @@ class ServicesTest {
                 %s
                 END
                 curl --silent --show-error --max-time 20 --cacert /tmp/services-ca.crt --user 'elastic:%s' \\
-                  'https://%s:9200/?filter_path=name' 2>&1 || true
+                  'https://%s:9200/_nodes/_local?filter_path=nodes.*.name' 2>&1 || true
                 """.formatted(
                         namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt"),
                         namespace.secret(Names.elasticUser(cluster.name()), "password"),
