@@ -7,6 +7,8 @@ import dev.shardwright.kubernetes.ClusterDomain;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Starts the operator, or runs a command. */
 @QuarkusMain
@@ -16,6 +18,9 @@ public final class Main {
         if (arguments.length == 0) {
             start();
         } else {
+            // A command prints its own messages. Libraries warn, for example, about each port-forward that ends with
+            // its pod.
+            Logger.getLogger("").setLevel(Level.OFF);
             System.exit(RootCommand.run(List.of(arguments), Terminal.ofProcess()));
         }
     }

@@ -10,24 +10,13 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.PrintStream;
 import java.io.Serial;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import java.util.stream.Stream;
 
 /** Runs a takeover in the Kubernetes cluster of the user's kubeconfig. */
 public record UserCluster(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
-    /** The libraries warn about each port-forward that ends with its pod. Without a reference, the level is lost. */
-    private static final List<Logger> LIBRARIES = Stream.of(
-                    "io.fabric8", "io.vertx", "io.netty", "java", "javax", "jdk")
-            .map(Logger::getLogger)
-            .toList();
-
     public Ending run(TakeoverRequest request, PrintStream out, PrintStream err) throws InterruptedException {
         // Netty's use of Unsafe makes newer versions of Java print a warning.
         System.setProperty("io.netty.noUnsafe", "true");
-        LIBRARIES.forEach(logger -> logger.setLevel(Level.OFF));
         try (KubernetesClient client = connect()) {
             String name = namespace
                     .or(() -> Optional.ofNullable(client.getNamespace()))
