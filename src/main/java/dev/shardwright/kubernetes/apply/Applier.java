@@ -7,6 +7,7 @@ import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.cache.ObjectCache;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
+import dev.shardwright.kubernetes.errors.Rejection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -41,6 +43,9 @@ public final class Applier {
 
     /** The objects that the API server refused in a dry run. The same object is not sent again at every reconcile. */
     private final Map<Named, Refusal> refusals = new ConcurrentHashMap<>();
+
+    /** The objects whose creation was refused. They are read first, so that the refused write is not repeated. */
+    private final Set<Named> mayExist = ConcurrentHashMap.newKeySet();
 
     private record Named(ResourceID owner, String object) {}
 
@@ -69,6 +74,9 @@ public final class Applier {
                 return Optional.empty();
             }
             T object = wanted.make().get();
+            if (cached.isEmpty() && created(wanted, object)) {
+                return Optional.empty();
+            }
             Optional<ApplyFailure> refusal = cached.or(() -> api.read(object))
                     .flatMap(found -> foreign(owner, found, wanted.title())
                             .or(() -> wasSeen(object, cached)
@@ -79,7 +87,7 @@ public final class Applier {
             }
             String digest = Digest.of(object);
             if (cached.isEmpty() || !isUpToDate(wanted, object, digest, cached.get())) {
-                write(wanted, object, digest, cached);
+                write(wanted, object, digest, cached, () -> applied(object, cached));
             }
             return Optional.empty();
         } catch (KubernetesClientException e) {
@@ -132,8 +140,27 @@ public final class Applier {
         return same;
     }
 
-    private <T extends HasMetadata> void write(DesiredObject<T> wanted, T object, String digest, Optional<T> cached) {
-        T written = signed(object, digest, () -> applied(object, cached));
+    /** Creates an object without a read. False if it exists, or if a read must show why it is refused. */
+    private <T extends HasMetadata> boolean created(DesiredObject<T> wanted, T object) {
+        if (mayExist.contains(named(object))) {
+            return false;
+        }
+        try {
+            write(wanted, object, Digest.of(object), Optional.empty(), () -> api.applyNew(object));
+            return true;
+        } catch (KubernetesClientException e) {
+            if (!ApiErrors.isConflict(e) && !Rejection.is(e)) {
+                throw e;
+            }
+            mayExist.add(named(object));
+            return false;
+        }
+    }
+
+    private <T extends HasMetadata> void write(
+            DesiredObject<T> wanted, T object, String digest, Optional<T> cached, Supplier<T> request) {
+        T written = signed(object, digest, request);
+        mayExist.remove(named(object));
         LOG.debug("applied {}", wanted.title());
         warnOfDrift(wanted.title(), object, written);
         // Another apply would be an unnecessary write, whether the object is now as required or not.
@@ -251,6 +278,7 @@ public final class Applier {
     /** Removes the stored data about the objects of a resource. */
     public void forget(ResourceID owner) {
         upToDate.forget(owner);
+        mayExist.removeIf(named -> named.owner().equals(owner));
         refusals.keySet().removeIf(named -> named.owner().equals(owner));
     }
 

@@ -15,6 +15,20 @@ public interface KubernetesApi {
     /** Server-side apply of the operator's own fields, with force. A resourceVersion is a precondition. */
     <T extends HasMetadata> T apply(T object);
 
+    /**
+     * The same for an object that does not exist. Fails with 409, and changes nothing, if there is one with its name. The
+     * API server compares a resourceVersion only with that of an existing object, and none has this one: an empty store
+     * has it. Unlike {@link #create}, this leaves the fields to later applies, which can remove them.
+     */
+    default <T extends HasMetadata> T applyNew(T object) {
+        object.getMetadata().setResourceVersion("1");
+        try {
+            return apply(object);
+        } finally {
+            object.getMetadata().setResourceVersion(null);
+        }
+    }
+
     /** Creates an object. Fails with 409 if there is one with the same name. */
     <T extends HasMetadata> T create(T object);
 

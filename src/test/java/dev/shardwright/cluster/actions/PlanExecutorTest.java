@@ -94,6 +94,10 @@ class PlanExecutorTest {
         @Override
         public <T extends HasMetadata> T apply(T object) {
             if (object instanceof Secret secret) {
+                if (secret.getMetadata().getResourceVersion() != null
+                        && read(secret).isPresent()) {
+                    throw new KubernetesClientException("the object has been modified", 409, null);
+                }
                 secrets.put(secret.getMetadata().getName(), secret);
             } else if (object instanceof StatefulSet set && read(set).isPresent()) {
                 String version = set.getMetadata().getResourceVersion();

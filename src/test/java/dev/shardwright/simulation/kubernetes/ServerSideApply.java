@@ -73,9 +73,10 @@ final class ServerSideApply {
         String version = wanted.getMetadata().getResourceVersion();
         boolean other = uid != null
                 && existing.filter(e -> e.getMetadata().getUid().equals(uid)).isEmpty();
+        // If the object does not exist, the API server creates it, whatever the version is.
         boolean moved = version != null
-                && existing.filter(e -> e.getMetadata().getResourceVersion().equals(version))
-                        .isEmpty();
+                && existing.filter(e -> !e.getMetadata().getResourceVersion().equals(version))
+                        .isPresent();
         if (other || moved) {
             throw ApiFault.conflict(wanted, "the object has been modified or is another one");
         }
