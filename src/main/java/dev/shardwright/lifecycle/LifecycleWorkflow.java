@@ -299,7 +299,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private boolean isMerging(IndexStep step) {
         boolean merging = cluster.ask(DataApi::isMerging);
         if (!merging) {
-            Outcome<Done> unused = cluster.ask(api -> api.refresh(step.index()));
+            Outcome<Done> unused = cluster.ask(api -> api.refresh(List.of(step.index())));
         }
         return merging;
     }

@@ -456,7 +456,7 @@ final class FakeSearch implements AutoCloseable {
                                 "indices",
                                 Map.of(name, Map.of("closed", true))));
             case "_recovery" -> Answer.of(cluster.recoveries(names), FakeSearch::recoveries);
-            case "_refresh" -> Answer.of(cluster.refresh(name), done -> Map.of("_shards", SHARDS));
+            case "_refresh" -> Answer.of(cluster.refresh(names), done -> Map.of("_shards", SHARDS));
             case "_count" -> Answer.of(cluster.count(name), count -> Map.of("_shards", SHARDS, "count", count));
             default ->
                 Answer.of(

@@ -65,8 +65,8 @@ class DataRefusalsTest extends OneDataServerTest {
     void aMissingPermissionIsAFailureWithTheReasonOfTheServer() {
         String reason = "action [indices:admin/refresh] is unauthorized for user [op]";
         server.answers(403, DetailAnswers.error("security_exception", reason, 403));
-        assertThat(failure(api.refresh("a")).problem()).isEqualTo(FailureKind.FORBIDDEN);
-        assertThat(failure(api.refresh("a")).message()).endsWith("status 403 (security_exception): " + reason);
+        assertThat(failure(api.refresh(List.of("a"))).problem()).isEqualTo(FailureKind.FORBIDDEN);
+        assertThat(failure(api.refresh(List.of("a"))).message()).endsWith("status 403 (security_exception): " + reason);
     }
 
     @ParameterizedTest

@@ -130,7 +130,7 @@ class HttpIndicesTest extends OneDataServerTest {
         server.answers(200, SnapshotAnswers.COUNTED);
         assertThat(acceptedValue(api.count("a"))).isEqualTo(9_000_000_000L);
         server.answers(200, SnapshotAnswers.REFRESHED);
-        assertThat(acceptedValue(api.refresh("a"))).isEqualTo(new Done());
+        assertThat(acceptedValue(api.refresh(List.of("a")))).isEqualTo(new Done());
     }
 
     @Test
@@ -376,7 +376,7 @@ class HttpIndicesTest extends OneDataServerTest {
 
     static Stream<Function<String, Function<DataApi, Reply<?>>>> named() {
         return Stream.of(
-                name -> api -> api.refresh(name),
+                name -> api -> api.refresh(List.of(name)),
                 name -> api -> api.count(name),
                 name -> api -> api.recoveries(List.of("a", name)),
                 name -> api -> api.shardStates(List.of("a", name)),

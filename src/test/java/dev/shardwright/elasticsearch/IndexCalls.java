@@ -59,7 +59,11 @@ final class IndexCalls {
                                 "GET /*,-.*/_alias?expand_wildcards=all "),
                         IndexAnswers.ALIASES,
                         true),
-                slow("refresh", api -> api.refresh(".ds-a b"), "POST /.ds-a%20b/_refresh ", SnapshotAnswers.REFRESHED),
+                slow(
+                        "refresh",
+                        api -> api.refresh(List.of(".ds-a b")),
+                        "POST /.ds-a%20b/_refresh ",
+                        SnapshotAnswers.REFRESHED),
                 slow("count", api -> api.count("a"), "GET /a/_count ", SnapshotAnswers.COUNTED),
                 slow(
                         "recoveries",

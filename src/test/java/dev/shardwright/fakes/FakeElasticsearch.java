@@ -540,8 +540,12 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Outcome<Done>> refresh(String name) {
-        return read(name, index -> new Done());
+    public Reply<Outcome<Done>> refresh(List<String> names) {
+        Reply<Outcome<Done>> reply = accepted(new Done());
+        for (String name : names) {
+            reply = Outcome.then(reply, done -> read(name, index -> done));
+        }
+        return reply;
     }
 
     @Override

@@ -28,6 +28,7 @@ import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,13 +151,15 @@ public interface HttpIndices extends IndexApi {
     }
 
     @Override
-    default Reply<Outcome<Done>> refresh(String index) {
-        var refresh = RefreshRequest.of(request -> request.index(index));
-        return client().askRefusable(
-                        Kind.SLOW,
-                        Request.checked(
-                                RefreshRequest._ENDPOINT, refresh, IndexJson.Shards.class, IndexJson.Shards::refreshed),
-                        index);
+    default Reply<Outcome<Done>> refresh(List<String> indices) {
+        return Outcome.map(
+                client().askInParts(indices, part -> Request.checked(
+                                RefreshRequest._ENDPOINT,
+                                RefreshRequest.of(request -> request.index(part)),
+                                IndexJson.Shards.class,
+                                shards -> List.of(shards.refreshed()))
+                        .as(Kind.SLOW)),
+                parts -> new Done());
     }
 
     /** By default, the shards of a frozen index are left out, so that none is counted. */
@@ -181,12 +184,19 @@ public interface HttpIndices extends IndexApi {
 
     @Override
     default Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices) {
-        String path = "/" + ExactNameClient.encoded(indices) + "/_stats/docs?level=shards&filter_path=_shards,"
+        String statistics = "/_stats/docs?level=shards&filter_path=_shards,"
                 + "indices.*.uuid,indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no.max_seq_no";
-        return client().askRefusable(
-                        Kind.SLOW,
-                        Request.get(path, IndexJson.Operations.class, IndexJson.Operations::byIndex),
-                        indices.toArray(String[]::new));
+        return Outcome.map(
+                client().askInParts(indices, part -> Request.get(
+                                "/" + ExactNameClient.encoded(part) + statistics,
+                                IndexJson.Operations.class,
+                                answer -> List.of(answer.byIndex()))
+                        .as(Kind.SLOW)),
+                parts -> {
+                    Map<String, IndexOperations> all = new HashMap<>();
+                    parts.forEach(all::putAll);
+                    return all;
+                });
     }
 
     @Override

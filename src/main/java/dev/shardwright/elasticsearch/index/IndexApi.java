@@ -47,8 +47,8 @@ public interface IndexApi {
     /** Makes all of these changes together, or none. */
     Reply<Outcome<Done>> changeAliases(List<AliasAction> actions);
 
-    /** Makes all documents of an index visible to searches. */
-    Reply<Outcome<Done>> refresh(String index);
+    /** Makes all documents of the indices visible to searches. */
+    Reply<Outcome<Done>> refresh(List<String> indices);
 
     /** The number of root documents in an index. Fails unless all shards answer. */
     Reply<Outcome<Long>> count(String index);

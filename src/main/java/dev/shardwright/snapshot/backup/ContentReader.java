@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.snapshot.verification.CountIndex;
+import dev.shardwright.snapshot.verification.CountTogether;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Sample;
 import dev.shardwright.workflow.WaitingException;
@@ -50,7 +51,16 @@ final class ContentReader {
 
     Map<String, Counted> count(List<CountIndex> indices) {
         Map<String, Counted> counted = new HashMap<>();
-        indices.forEach(index -> counted.put(index.name(), ask(index::run, Counted.Not::new)));
+        for (int first = 0; first < indices.size(); first += CountTogether.MOST) {
+            List<CountIndex> some = indices.subList(first, Math.min(first + CountTogether.MOST, indices.size()));
+            // Requests that fail can take long, so they are not sent twice while the cluster has problems.
+            if (some.size() > 1 && failingSince == null) {
+                counted.putAll(run.retry(() -> cluster.ask(api -> Reply.answer(new CountTogether(some).run(api)))));
+            }
+            some.stream()
+                    .filter(index -> !counted.containsKey(index.name()))
+                    .forEach(index -> counted.put(index.name(), ask(index::run, Counted.Not::new)));
+        }
         return counted;
     }
 

@@ -42,7 +42,7 @@ public record CountIndex(String name, int shards, Moment moment) {
                 .orElseGet(() -> Reply.answer(new Counted.Not("at least one primary shard is missing"))));
     }
 
-    private static Counted count(long documents, IndexOperations operations) {
+    static Counted count(long documents, IndexOperations operations) {
         return new Counted.Of(new DocumentCount(operations.uuid(), documents, operations.operations()));
     }
 
@@ -51,7 +51,7 @@ public record CountIndex(String name, int shards, Moment moment) {
     }
 
     private Reply<Outcome<Long>> refreshedCount(DataApi api) {
-        return Outcome.then(api.refresh(name), done -> api.count(name));
+        return Outcome.then(api.refresh(List.of(name)), done -> api.count(name));
     }
 
     /** If the cluster refuses the request, the index cannot be counted. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +27,8 @@ class CountIndexTest {
 
     private final class Fake extends FakeElasticsearch {
         @Override
-        public Reply<Outcome<Done>> refresh(String index) {
-            return reply("refresh " + index, new Done());
+        public Reply<Outcome<Done>> refresh(List<String> indices) {
+            return reply("refresh " + String.join(" ", indices), new Done());
         }
 
         @Override
@@ -37,8 +38,10 @@ class CountIndexTest {
 
         @Override
         public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices) {
-            String index = indices.getFirst();
-            return reply("operations " + index, Map.of(index, new IndexOperations("u", 2, 12)));
+            return reply(
+                    "operations " + String.join(" ", indices),
+                    indices.stream()
+                            .collect(Collectors.toMap(index -> index, index -> new IndexOperations("u", 2, 12))));
         }
 
         @SuppressWarnings("unchecked")
@@ -106,5 +109,47 @@ class CountIndexTest {
         assertThat(requests).doesNotContain("count a");
         overrides.put("operations a", Reply.answer(new Outcome.Accepted<>(Map.of())));
         assertThat(run(Moment.Before).asOptional()).contains(not);
+    }
+
+    private Map<String, Counted> together(Moment moment, int shardsOfB) {
+        return new CountTogether(List.of(
+                        new CountIndex("a", 2, moment),
+                        new CountIndex("b", shardsOfB, moment),
+                        new CountIndex("c", 2, moment)))
+                .run(new Fake());
+    }
+
+    @Test
+    void indicesThatAreCountedTogetherHaveTheSameOrderOfRequests() {
+        assertThat(together(Moment.Before, 2))
+                .hasSize(3)
+                .containsEntry("b", new Counted.Of(new DocumentCount("u", 10, 12)));
+        assertThat(requests).containsExactly("operations a b c", "refresh a b c", "count a", "count b", "count c");
+        requests.clear();
+        assertThat(together(Moment.After, 2)).hasSize(3);
+        assertThat(requests)
+                .containsExactly(
+                        "operations a b c", "refresh a b c", "count a", "count b", "count c", "operations a b c");
+    }
+
+    @Test
+    void indexWithoutAllOfItsShardsIsLeftOutOfTheSharedRequests() {
+        assertThat(together(Moment.After, 3)).containsOnlyKeys("a", "c");
+        assertThat(requests).endsWith("refresh a c", "count a", "count c", "operations a c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"operations a b c, 0", "refresh a b c, 0", "count a, 0", "count b, 1", "count c, 2"})
+    void indicesAfterARefusalOrAFailureAreLeftToBeCountedAlone(String call, int counted) {
+        for (Reply<?> reply : List.of(refused(), Reply.failure(FailureKind.TIMED_OUT, "no."))) {
+            overrides.put(call, reply);
+            assertThat(together(Moment.After, 2)).hasSize(counted);
+        }
+    }
+
+    @Test
+    void countIsNotUsedIfTheOperationsAfterItAreMissing() {
+        overrides.put("operations a c", refused());
+        assertThat(together(Moment.After, 3)).isEmpty();
     }
 }
