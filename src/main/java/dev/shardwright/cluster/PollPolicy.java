@@ -23,12 +23,14 @@ final class PollPolicy {
             clean = true;
         }
         plan.readsShutdowns().ifPresent(reads -> withoutShutdowns = !reads);
+        // The reading after a change also shows the capacity of the cluster.
+        PollMode detailed = plan.needsSizes() || plan.isSettled() ? PollMode.CHANGING : PollMode.RESTARTING;
         if (!withoutShutdowns && plan.bootstrap().isOver() && !plan.isHibernated()) {
-            return PollMode.CHANGING;
+            return detailed;
         }
         if (clean || plan.waitsForUser()) {
             return PollMode.STEADY;
         }
-        return plan.changesNodes() || plan.isSettled() ? PollMode.CHANGING : PollMode.ACTIVE;
+        return plan.changesNodes() || plan.isSettled() ? detailed : PollMode.ACTIVE;
     }
 }

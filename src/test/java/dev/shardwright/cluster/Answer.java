@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
+import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.Awareness;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -49,6 +50,7 @@ public final class Answer {
     private Optional<String> master = Optional.empty();
     private Duration age = Duration.ofSeconds(1);
     private Optional<Duration> detailsAge = Optional.of(Duration.ofSeconds(1));
+    private boolean sized = true;
     private Duration took = Duration.ZERO;
     private WriteBlocks writeBlocks = WriteBlocks.NONE;
     private Optional<AllocationExplanation> explanation = Optional.empty();
@@ -296,14 +298,21 @@ public final class Answer {
                 counters,
                 detailsAge.map(old -> new Details(
                         now.minus(old),
-                        shards,
+                        new ShardTable(shards),
                         indices,
                         new ClusterSettings(settings, temporaryAwareness, persistentAwareness),
                         disks,
                         shutdowns,
+                        sized,
                         took)),
                 writeBlocks,
                 explanation));
+    }
+
+    /** The facts of a poll for restarts. */
+    public Answer withoutSizes() {
+        sized = false;
+        return this;
     }
 
     public static boolean isSameShard(ShardCopy one, ShardCopy other) {

@@ -36,8 +36,9 @@ class HttpQueriesTest extends OneServerTest {
                         copy("one", 0, false, State.STARTED, Optional.of("a2"), Optional.empty()),
                         copy("two", 0, true, State.UNASSIGNED, Optional.empty(), Optional.empty()));
         assertThat(server.requests()).singleElement().satisfies(request -> assertThat(request)
-                .startsWith("GET /_cluster/state/master_node,nodes,metadata,blocks,routing_table?master_timeout=3s")
-                .contains(",routing_table Host"));
+                .startsWith(
+                        "GET /_cluster/state/version,master_node,nodes,metadata,blocks,routing_table?master_timeout=3s")
+                .contains(",routing_table.indices.*.shards.*.relocating_node Host"));
     }
 
     @Test
@@ -47,6 +48,26 @@ class HttpQueriesTest extends OneServerTest {
                 .isEmpty();
         assertThat(problem(DetailAnswers.STATE_WITHOUT_ROUTING, HttpElasticsearch::state))
                 .isEqualTo(FailureKind.MALFORMED);
+    }
+
+    @Test
+    void routingTableThatTheFilterRemovesIsRequestedWithoutIt() {
+        problem(DetailAnswers.STATE_WITHOUT_ROUTING, HttpElasticsearch::state);
+        assertThat(server.requests()).hasSize(2).last().asString().contains(",routing_table Host");
+    }
+
+    @Test
+    void versionOfTheStateChangesWithItsUuidAndItsMaster() {
+        String state = DetailAnswers.STATE.replaceFirst("\\{", "{\"state_uuid\":\"s1\",");
+        Optional<String> version = answer(state, HttpElasticsearch::state).version();
+        assertThat(version).isPresent().isEqualTo(version("s1", ",\"master_node\":\"vcePIDiyS0u\""));
+        assertThat(version("s2", ",\"master_node\":\"vcePIDiyS0u\"")).isNotEqualTo(version);
+        assertThat(version("s1", ",\"master_node\":\"other\"")).isNotEqualTo(version);
+        assertThat(version("s1", "")).isEmpty();
+    }
+
+    private Optional<String> version(String uuid, String master) {
+        return answer("{\"state_uuid\":\"" + uuid + "\"" + master + "}", HttpElasticsearch::stateVersion);
     }
 
     @Test

@@ -73,9 +73,14 @@ class InvalidAnswersTest extends OneServerTest {
 
     static Stream<Arguments> corrupted() {
         return Stream.of(
-                corrupt("state", "\"index\":\"two\"", "\"index\":\"three\""),
-                corrupt("state", "\"shard\":0", "\"shard\":1"),
-                corrupt("state", "\"shard\":0", "\"shard\":\"0\""),
+                corrupt("state", "{\"0\":[", "{\"x\":["),
+                corrupt("state", "{\"0\":[", "{\"-1\":["),
+                corrupt("state", "{\"0\":[", "{\"1\":[],\"0\":["),
+                corrupt("state", "{\"0\":[", "{\"0\":[null,"),
+                corrupt("state", "{\"0\":[", "{\"0\":[[],"),
+                corrupt("state", "\"two\":{", "\"three\":[],\"two\":{"),
+                corrupt("state", "\"two\":{", "\"three\":{\"shards\":[]},\"two\":{"),
+                corrupt("state", "\"state\":\"STARTED\"", "\"state\":[\"STARTED\"]"),
                 corrupt("state", "\"STARTED\"", "\"SLEEPING\""),
                 corrupt("state", "\"STARTED\"", "\"UNASSIGNED\""),
                 corrupt("state", "\"UNASSIGNED\"", "\"STARTED\""),

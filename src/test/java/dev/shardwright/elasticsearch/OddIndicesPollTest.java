@@ -131,7 +131,7 @@ class OddIndicesPollTest extends OneServerTest {
     void anUnreadableCopyFailsThePollAndNamesTheIndex(String node) {
         indices.add(new Index("odd", Kind.ORDINARY, USUAL, node, "1"));
         server.answers(this::answer);
-        Optional<Failure<?>> failure = new ClusterReadings(InstantSource.system()).read(api, Depth.DETAILS);
+        Optional<Failure<?>> failure = new ClusterReadings(InstantSource.system()).read(api, Depth.SIZES);
         assertThat(failure.orElseThrow().message()).contains("index odd: ");
     }
 
@@ -142,7 +142,7 @@ class OddIndicesPollTest extends OneServerTest {
     private Known known() {
         server.answers(this::answer);
         ClusterReadings readings = new ClusterReadings(InstantSource.system());
-        assertThat(readings.read(api, Depth.DETAILS)).isEmpty();
+        assertThat(readings.read(api, Depth.SIZES)).isEmpty();
         return readings.known().orElseThrow();
     }
 

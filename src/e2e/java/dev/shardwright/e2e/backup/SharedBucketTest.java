@@ -26,6 +26,7 @@ import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -107,9 +108,15 @@ class SharedBucketTest {
     }
 
     private void awaitVerified(String repository, int nodes, String message) {
+        // The first verification can end before the last node has joined.
+        Waiting.until(
+                repository + " verified by all nodes",
+                SOON,
+                () -> String.valueOf(status(repository)),
+                () -> status(repository) != null
+                        && Objects.equals(status(repository).verifiedNodes(), nodes));
         Condition ready = resources.await(SnapshotRepository.class, repository, "Ready", "True", "Verified", SOON);
         assertThat(ready.getMessage()).isEqualTo(message);
-        assertThat(status(repository).verifiedNodes()).isEqualTo(nodes);
     }
 
     /** Waits for a scheduled snapshot, suspends the schedule, and returns the name of the Snapshot. */

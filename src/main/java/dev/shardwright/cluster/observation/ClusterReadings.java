@@ -9,15 +9,10 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Answer;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
-import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
-import dev.shardwright.elasticsearch.cluster.IndexInfo;
-import dev.shardwright.elasticsearch.cluster.NodeDisk;
-import dev.shardwright.elasticsearch.cluster.ShardCopy;
-import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,14 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 /**
  * The last answers of one cluster. It sends as few requests as possible: usually only one for the health, and one for
  * the view every sixth time or when the health has changed. Versions are read when a node was restarted, and everything
- * is read after a failure. Shards and settings are read each time they are requested. Not thread-safe.
+ * is read after a failure. Not thread-safe.
  */
 public final class ClusterReadings {
     private static final int HEALTHS_PER_VIEW = 5;
@@ -44,6 +37,7 @@ public final class ClusterReadings {
     private static final int RETRY_VERSIONS_AT = 3;
 
     private final InstantSource clock;
+    private final DetailsReader detailsReader;
     private final EnumSet<Part> due = EnumSet.noneOf(Part.class);
     private final WaitingShard waitingShard = new WaitingShard();
     private Optional<Read<ClusterHealth>> health = Optional.empty();
@@ -57,6 +51,7 @@ public final class ClusterReadings {
     /** Creates an object without answers. */
     public ClusterReadings(InstantSource clock) {
         this.clock = clock;
+        this.detailsReader = new DetailsReader(clock);
     }
 
     /** The parts that can be read, in this order. */
@@ -75,7 +70,13 @@ public final class ClusterReadings {
         /** Health and view. */
         MEMBERS,
         /** The same, shards and settings. */
-        DETAILS
+        SHARDS,
+        /** The same, disks and the sizes of shards. */
+        SIZES;
+
+        boolean hasDetails() {
+            return this == SHARDS || this == SIZES;
+        }
     }
 
     private record Read<T>(Instant at, T value) {}
@@ -94,13 +95,14 @@ public final class ClusterReadings {
                     switch (part) {
                         case HEALTH -> take(api.health(), value -> use(new Read<>(asked, value)));
                         case VIEW -> take(api.view(), value -> use(asked, value));
-                        case DETAILS -> take(readDetails(api, asked), value -> details = Optional.of(value));
+                        case DETAILS -> take(detailsReader.read(api, depth == Depth.SIZES), this::use);
                         case VERSIONS -> take(api.versions(), this::use);
                     };
             if (part == Part.DETAILS) {
                 detailsTook = Duration.between(asked, clock.instant());
             }
             if (failure.isPresent()) {
+                detailsReader.forget();
                 invalidate();
                 return failure;
             }
@@ -117,6 +119,23 @@ public final class ClusterReadings {
         details.ifPresent(read ->
                 waitingShard.update(api, read, health.orElseThrow().value.numberOfDataNodes()));
         return Optional.empty();
+    }
+
+    /**
+     * Asks only for the health, and says whether something has happened for which a change may wait: a node has joined or
+     * left, the status has changed, or shards have begun or ceased to recover or to move. A failure counts too.
+     */
+    boolean hasNews(ElasticsearchApi api) {
+        Optional<List<Object>> now = api.health().asOptional().map(ClusterReadings::outline);
+        return now.isEmpty() || !now.equals(health.map(last -> outline(last.value)));
+    }
+
+    private static List<Object> outline(ClusterHealth health) {
+        return List.of(
+                health.status(),
+                health.numberOfNodes(),
+                health.initializingShards() > 0,
+                health.relocatingShards() > 0);
     }
 
     /** The facts from the last successful reads; empty if a part was never read. */
@@ -175,9 +194,11 @@ public final class ClusterReadings {
                 due.add(sinceView == RETRY_VERSIONS_AT && someVersionUnknown() ? Part.VERSIONS : Part.HEALTH);
             }
         }
-        if (depth == Depth.DETAILS) {
+        if (depth.hasDetails()) {
             due.remove(Part.VIEW);
             due.add(Part.DETAILS);
+        } else {
+            detailsReader.forget();
         }
     }
 
@@ -226,60 +247,9 @@ public final class ClusterReadings {
                 || !before.clusterName().equals(after.clusterName());
     }
 
-    /**
-     * Reads all details, and a view with them. Settings are read before shards, so that a drain that they show was in
-     * force when the shards were read.
-     */
-    private Reply<Details> readDetails(ElasticsearchApi api, Instant asked) {
-        return api.settings().then(settings -> api.state().then(state -> {
-            use(asked, state.view());
-            return api.indices()
-                    .then(indices -> api.disks().then(disks -> api.shardSizes().then(sizes -> api.shutdowns()
-                            .then(shutdowns -> Reply.answer(details(
-                                    asked, settings, sized(state.shards(), sizes), indices, disks, shutdowns))))));
-        }));
-    }
-
-    private Details details(
-            Instant asked,
-            ClusterSettings settings,
-            List<ShardCopy> shards,
-            List<IndexInfo> indices,
-            List<NodeDisk> disks,
-            Shutdowns shutdowns) {
-        return new Details(
-                asked,
-                shards,
-                indices.stream().collect(byName(IndexInfo::name)),
-                settings,
-                disks.stream().collect(byName(NodeDisk::node)),
-                shutdowns,
-                Duration.between(asked, clock.instant()));
-    }
-
-    private static <T> Collector<T, ?, Map<String, T>> byName(Function<T, String> name) {
-        return Collectors.toMap(name, value -> value, (one, other) -> other);
-    }
-
-    private record Place(String index, int shard, boolean primary, Optional<String> node) {
-        static Place of(ShardCopy copy) {
-            return new Place(copy.index(), copy.shard(), copy.primary(), copy.node());
-        }
-    }
-
-    private static List<ShardCopy> sized(List<ShardCopy> shards, List<ShardCopy> answers) {
-        Map<Place, Optional<Long>> sizes = new HashMap<>();
-        answers.forEach(copy -> sizes.put(Place.of(copy), copy.bytes()));
-        return shards.stream()
-                .map(copy -> new ShardCopy(
-                        copy.index(),
-                        copy.shard(),
-                        copy.primary(),
-                        copy.state(),
-                        copy.node(),
-                        copy.relocatingTo(),
-                        sizes.getOrDefault(Place.of(copy), Optional.empty())))
-                .toList();
+    private void use(DetailsReader.Reading reading) {
+        use(reading.details().at(), reading.view());
+        details = Optional.of(reading.details());
     }
 
     private static <T> Optional<Failure<?>> take(Reply<T> reply, Consumer<T> use) {

@@ -114,7 +114,8 @@ public record ElasticsearchFacts(
                     && votes.equals(other.votes)
                     && writeBlocks.equals(other.writeBlocks)
                     && explanation.equals(other.explanation)
-                    && details.map(Details::meaning).equals(other.details.map(Details::meaning))
+                    && details.isPresent() == other.details.isPresent()
+                    && (details.isEmpty() || details.get().meansTheSameAs(other.details.orElseThrow()))
                     && health.clusterName().equals(other.health.clusterName())
                     && health.status() == other.health.status()
                     && health.timedOut() == other.health.timedOut()
@@ -163,34 +164,39 @@ public record ElasticsearchFacts(
      * it holds no shard, it cannot get one.
      *
      * @param at when the oldest part of them was requested
-     * @param shards all copies of all shards, from the same cluster state as the nodes
+     * @param table all copies of all shards, from the same cluster state as the nodes
      * @param indices indices by name. An index with a shard may be missing: then its settings are unknown
      * @param settings the settings for the allocation of shards
      * @param disks the disks of the data nodes that reported them, by node name
      * @param shutdowns the nodes whose shutdown is registered
+     * @param sized whether disks and the sizes of shards were read. Restarts need neither
      * @param took the time that it took to read them: seconds in large clusters
      */
     public record Details(
             Instant at,
-            List<ShardCopy> shards,
+            ShardTable table,
             Map<String, IndexInfo> indices,
             ClusterSettings settings,
             Map<String, NodeDisk> disks,
             Shutdowns shutdowns,
+            boolean sized,
             Duration took) {
         public Details {
-            shards = List.copyOf(shards);
             indices = Map.copyOf(indices);
             disks = Map.copyOf(disks);
         }
 
-        /** All values except those that change continuously: times, sizes, free space. */
-        private List<Object> meaning() {
-            List<Object> copies = shards.stream()
-                    .<Object>map(s -> new ShardCopy(
-                            s.index(), s.shard(), s.primary(), s.state(), s.node(), s.relocatingTo(), Optional.empty()))
-                    .toList();
-            return List.of(copies, indices, settings, shutdowns);
+        public List<ShardCopy> shards() {
+            return table.all();
+        }
+
+        /** Compares all values except those that change continuously: times, sizes, free space. */
+        private boolean meansTheSameAs(Details other) {
+            return sized == other.sized
+                    && settings.equals(other.settings)
+                    && shutdowns.equals(other.shutdowns)
+                    && table.hasPlacesOf(other.table)
+                    && indices.equals(other.indices);
         }
     }
 

@@ -36,8 +36,10 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
         STEADY(Duration.ofSeconds(10), Depth.BUDGET),
         /** The health and the nodes every second. */
         ACTIVE(Duration.ofSeconds(1), Depth.MEMBERS),
-        /** Everything every second, also shards and settings, because something must be changed or removed. */
-        CHANGING(Duration.ofSeconds(1), Depth.DETAILS);
+        /** The same, shards and settings, because nodes are restarted. */
+        RESTARTING(Duration.ofSeconds(1), Depth.SHARDS),
+        /** The same, disks and the sizes of shards, because shards may have to move. */
+        CHANGING(Duration.ofSeconds(1), Depth.SIZES);
 
         private final Duration interval;
         private final Depth depth;

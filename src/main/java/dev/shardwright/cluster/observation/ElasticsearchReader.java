@@ -47,6 +47,11 @@ final class ElasticsearchReader {
         }
     }
 
+    /** See {@link ClusterReadings#hasNews}. */
+    boolean hasNews(Target target) {
+        return readings.hasNews(connection(target));
+    }
+
     /** See {@link ClusterReadings#detailsTook}. */
     Duration detailsTook() {
         return readings.detailsTook();

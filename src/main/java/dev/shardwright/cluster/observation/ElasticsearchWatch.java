@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 /**
  * The polls, steps and facts of one cluster. There is always a next poll while the cluster has an address. Steps run at
  * the beginning of a poll, so the facts that it reads afterwards are valid. If it takes long to read the shards of a
- * large cluster, the next pause is as long.
+ * large cluster, the next pause is longer. During a change, glances at the health end a pause when there is news.
  */
 final class ElasticsearchWatch {
     /** The first poll in STEADY waits up to this long: an operator that starts has to poll all clusters. */
@@ -31,6 +31,15 @@ final class ElasticsearchWatch {
 
     /** The minimum time between steps. It limits steps that have no effect and are requested again and again. */
     private static final Duration PAUSE_AFTER_STEPS = Duration.ofSeconds(1);
+
+    /** The time between two glances. A node that is back, or a cluster that is green again, is noticed within this time. */
+    private static final Duration GLANCE = Duration.ofMillis(250);
+
+    /** A pause is this many times as long as it took to read the details, up to {@link #LONGEST_PAUSE}. */
+    private static final int PAUSE_FACTOR = 5;
+
+    /** With a longer one, facts would become too old for decisions. No pause is shorter than the reading before it. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final ElasticsearchReader reader;
     private final StepRunner runner;
@@ -48,6 +57,8 @@ final class ElasticsearchWatch {
     private boolean again;
     private boolean ended;
     private Duration lastDetails = Duration.ZERO; // how long it took to read them
+    private Duration restOfPause = Duration.ZERO; // after the next glance; zero if a poll comes next
+    private List<ElasticsearchStep> lastSteps = List.of();
 
     /** @param onChange called when the meaning of the facts has changed; may be slow */
     ElasticsearchWatch(
@@ -115,20 +126,51 @@ final class ElasticsearchWatch {
     }
 
     private void schedule(Duration delay) {
+        schedule(delay, delay);
+    }
+
+    /** Schedules a poll, or a glance if the pause is longer than the time until that. */
+    private void schedule(Duration pause, Duration untilGlance) {
         if (!polling && !ended && scheduler.isRunning()) {
+            Duration delay = shorter(pause, untilGlance);
+            restOfPause = pause.minus(delay);
             next.ifPresent(future -> future.cancel(false));
             next = Optional.of(scheduler.schedule(delay, this::start));
         }
     }
 
     private void start() {
+        Optional<Target> glance;
         synchronized (this) {
             if (polling || ended) {
                 return;
             }
             polling = true;
+            // Only steps that are repeated must wait for the end of the pause.
+            boolean newSteps =
+                    requested.filter(r -> !r.steps().equals(lastSteps)).isPresent();
+            glance = wanted.filter(
+                    target -> restOfPause.isPositive() && pollMode.depth().hasDetails() && !newSteps);
         }
-        scheduler.work(this::poll);
+        scheduler.work(() -> glance.ifPresentOrElse(this::glance, this::poll));
+    }
+
+    private void glance(Target target) {
+        Instant began = clock.instant();
+        boolean news = true;
+        try {
+            news = reader.hasNews(target);
+        } finally {
+            afterGlance(news, Duration.between(began, clock.instant()).abs());
+        }
+    }
+
+    private synchronized void afterGlance(boolean news, Duration took) {
+        polling = false;
+        Duration rest = restOfPause.minus(took);
+        boolean now = news || again || !rest.isPositive() || (requested.isPresent() && !pausesAfterSteps);
+        again = false;
+        schedule(now ? Duration.ZERO : rest, longer(GLANCE, took.multipliedBy(PAUSE_FACTOR)));
     }
 
     private void poll() {
@@ -153,6 +195,7 @@ final class ElasticsearchWatch {
                 .orElse(List.of());
         requested = Optional.empty();
         pausesAfterSteps = false;
+        lastSteps = steps;
         Depth depth = pollMode.depth();
         return new PollInput(
                 facts,
@@ -186,7 +229,10 @@ final class ElasticsearchWatch {
         awaited &= !holds;
         pausesAfterSteps = tookSteps;
         if (!hasNothingToPoll(tookSteps)) {
-            schedule(pause());
+            Duration pause = pause();
+            boolean glances =
+                    pollMode.depth().hasDetails() && read.pollFailure().isEmpty();
+            schedule(pause, glances ? longer(GLANCE, lastDetails) : pause);
         }
         again = false;
         return changed;
@@ -204,12 +250,19 @@ final class ElasticsearchWatch {
     }
 
     private Duration pause() {
-        Duration interval = pollMode.interval();
-        Duration regular = scheduler.lengthened(lastDetails.compareTo(interval) > 0 ? lastDetails : interval);
-        Duration rest = scheduler.lengthened(PAUSE_AFTER_STEPS);
+        Duration forDetails = longer(lastDetails, shorter(lastDetails.multipliedBy(PAUSE_FACTOR), LONGEST_PAUSE));
+        Duration regular = scheduler.lengthened(longer(forDetails, pollMode.interval()));
         if (pausesAfterSteps) {
-            return rest.compareTo(regular) < 0 ? rest : regular;
+            return shorter(scheduler.lengthened(PAUSE_AFTER_STEPS), regular);
         }
         return again || requested.isPresent() ? Duration.ZERO : regular;
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
     }
 }

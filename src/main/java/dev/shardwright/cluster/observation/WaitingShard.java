@@ -51,10 +51,12 @@ final class WaitingShard {
     /** A missing primary shard, else a copy of a drain that stands still, else a replica for which there are enough nodes. */
     private static Optional<ShardCopy> choose(Details details, int dataNodes) {
         Set<String> draining = details.settings().draining();
-        List<ShardCopy> leaving = details.shards().stream()
-                .filter(copy -> copy.node().filter(draining::contains).isPresent())
-                .toList();
-        List<ShardCopy> unassigned = details.shards().stream()
+        List<ShardCopy> leaving = draining.isEmpty()
+                ? List.of()
+                : details.shards().stream()
+                        .filter(copy -> copy.node().filter(draining::contains).isPresent())
+                        .toList();
+        List<ShardCopy> unassigned = details.table().notStarted().stream()
                 .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
                 .toList();
         Comparator<ShardCopy> placeableFirst = Comparator.comparing(

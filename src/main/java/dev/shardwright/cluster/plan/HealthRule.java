@@ -11,6 +11,7 @@ import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Whether the health of the cluster allows a restart: green, or yellow only because of replicas that no node can hold.
@@ -19,10 +20,18 @@ import java.util.Optional;
  * restarts add is allowed too. The cluster must also be able to become healthy again: see {@link ReplicaReturnRule}.
  */
 final class HealthRule {
+    private static final Function<PlanContext, Optional<String>> PRIMARIES = HealthRule::missingPrimaries;
+    private static final Function<PlanContext, Optional<String>> REPLICAS = HealthRule::missingReplicas;
+
     private HealthRule() {}
 
     static Optional<String> clusterNotHealthy(NodeView node, PlanContext s, PlannedChanges chosen) {
-        List<ShardCopy> shards = s.shards().all();
+        return s.once(PRIMARIES)
+                .or(() -> ReplicaReturnRule.obstacle(node, s.nodes(), s.details()))
+                .or(() -> s.once(REPLICAS));
+    }
+
+    private static Optional<String> missingPrimaries(PlanContext s) {
         List<ShardCopy> lost = s.shards().lostPrimaries().stream()
                 .filter(copy -> !getsItsTierByRestart(copy, s))
                 .toList();
@@ -31,10 +40,11 @@ final class HealthRule {
                     + cause(lost, s) + ". To restart nodes anyway, set update.ignoreRules:"
                     + " [ClusterNotHealthy]; these shards may then be unavailable for longer");
         }
-        Optional<String> keptOut = ReplicaReturnRule.obstacle(node, s.nodes(), s.shards(), s.details());
-        if (keptOut.isPresent()) {
-            return keptOut;
-        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> missingReplicas(PlanContext s) {
+        List<ShardCopy> shards = s.shards().notStarted();
         List<ShardCopy> recovering =
                 shards.stream().filter(c -> c.state() == State.INITIALIZING).toList();
         if (!recovering.isEmpty()) {

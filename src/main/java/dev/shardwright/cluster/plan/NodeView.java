@@ -128,4 +128,9 @@ public record NodeView(
     boolean isMarkedExcluded() {
         return claim.flatMap(VotePlanner::mark).isPresent();
     }
+
+    /** Whether its shards may have to move to other nodes before its next step. */
+    boolean mayBeDrained() {
+        return is(Intent.Remove) || wantsNewVolume();
+    }
 }

@@ -105,6 +105,11 @@ public record Plan(
                 && (!elasticsearchSteps.isEmpty() || nodes.stream().anyMatch(NodePlan::needsDetails));
     }
 
+    /** Whether a rule may need to know if shards have room on other nodes. */
+    public boolean needsSizes() {
+        return nodes.stream().map(NodePlan::view).anyMatch(NodeView::mayBeDrained);
+    }
+
     /** The times at which the same observation leads to another plan, because a limit is exceeded; also past ones. */
     public Stream<Instant> deadlines(Observation seen) {
         Stream<Instant> refusals =

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.cluster.Roles;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +38,7 @@ final class PlanContext {
     private final Optional<Known> facts;
     private final ShardTable shards;
     private final List<List<String>> rolesOfMembers;
+    private final Map<Function<PlanContext, Optional<String>>, Optional<String>> findings = new HashMap<>();
     private final Map<String, Optional<Long>> unknownSizes = new HashMap<>(); // by node, computed when needed
 
     PlanContext(
@@ -53,9 +56,8 @@ final class PlanContext {
         this.problems = problems;
         nodes.forEach(n -> this.nodes.put(n.name(), n));
         this.now = now;
-        this.facts = UsableFacts.of(seen, bootstrap, now);
-        this.shards = new ShardTable(
-                facts.flatMap(Known::details).map(Details::shards).orElse(List.of()));
+        this.facts = UsableFacts.of(seen, bootstrap, nodes.stream(), now);
+        this.shards = facts.flatMap(Known::details).map(Details::table).orElse(ShardTable.EMPTY);
         this.rolesOfMembers = facts.stream()
                 .flatMap(known -> known.nodes().stream())
                 .map(ElasticsearchFacts.Node::roles)
@@ -116,6 +118,11 @@ final class PlanContext {
         return unknownSizes.computeIfAbsent(
                 node, name -> Optional.ofNullable(details().disks().get(name))
                         .flatMap(disk -> ShardSizes.mostOfUnknown(shards.on(name), disk)));
+    }
+
+    /** The result of a check of the whole cluster, which runs once for all nodes. The check must be a constant. */
+    Optional<String> once(Function<PlanContext, Optional<String>> check) {
+        return findings.computeIfAbsent(check, c -> c.apply(this));
     }
 
     /** The roles of each node that Elasticsearch lists. */

@@ -3,11 +3,13 @@ package dev.shardwright.cluster.plan;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
+import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.AllocationFilters;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,17 +36,19 @@ public final class ReplicaReturnRule {
         if (waiting.isEmpty()) {
             return Optional.empty();
         }
-        ShardTable shards = new ShardTable(details.shards());
         List<NodeView> all = nodes.stream().map(NodePlan::view).toList();
         return waiting.stream()
-                .flatMap(node -> obstacle(node.view(), all, shards, details)
+                .flatMap(node -> obstacle(node.view(), all, details)
                         .map(why -> new Problem(ConditionReason.ShardsNotAllocated, node.node() + ": " + why))
                         .stream())
                 .findFirst();
     }
 
-    static Optional<String> obstacle(NodeView node, Collection<NodeView> all, ShardTable shards, Details details) {
+    static Optional<String> obstacle(NodeView node, Collection<NodeView> all, Details details) {
+        ShardTable shards = details.table();
+        boolean forAll = mayKeepOut(details.settings().allocation());
         return shards.on(node.name()).stream()
+                .filter(copy -> forAll || mayKeepOut(settings(copy, details)))
                 .filter(copy -> shards.others(copy).anyMatch(ShardCopy::isActive))
                 .flatMap(copy -> disabled(copy, details)
                         .or(() -> filter(copy, node, details).filter(why -> all.stream()
@@ -56,6 +60,12 @@ public final class ReplicaReturnRule {
                                 + " update.ignoreRules: [ClusterNotHealthy]")
                         .stream())
                 .findFirst();
+    }
+
+    /** Few indices have one of these settings, so most copies need no further check. */
+    private static boolean mayKeepOut(Map<String, String> settings) {
+        return !settings.getOrDefault(ENABLE, "all").equalsIgnoreCase("all")
+                || !Collections.disjoint(settings.keySet(), BY_NAME);
     }
 
     /** The setting of an index replaces that of the cluster. */

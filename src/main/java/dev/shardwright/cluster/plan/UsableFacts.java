@@ -21,8 +21,18 @@ public final class UsableFacts {
 
     private UsableFacts() {}
 
-    /** Facts that are current and complete, with shards and settings, of this cluster, with an elected master. */
+    /** Facts that are current and complete, with shards, sizes and settings, of this cluster, with an elected master. */
     public static Optional<Known> of(Observation seen, BootstrapDecision bootstrap, Instant now) {
+        return forRestarts(seen, bootstrap, now)
+                .filter(k -> k.details().orElseThrow().sized());
+    }
+
+    /** The facts for a plan of these nodes. Sizes are needed only if the shards of one of them must find room elsewhere. */
+    static Optional<Known> of(Observation seen, BootstrapDecision bootstrap, Stream<NodeView> nodes, Instant now) {
+        return nodes.anyMatch(NodeView::mayBeDrained) ? of(seen, bootstrap, now) : forRestarts(seen, bootstrap, now);
+    }
+
+    private static Optional<Known> forRestarts(Observation seen, BootstrapDecision bootstrap, Instant now) {
         return fresh(seen.elasticsearch(), now)
                 .filter(k -> !k.at().isBefore(now.minus(FRESH)) || !changedReadiness(seen, k.at()))
                 .filter(k -> k.clusterUuid().isPresent() && k.clusterUuid().equals(bootstrap.uuid()))
@@ -32,7 +42,7 @@ public final class UsableFacts {
 
     /**
      * Facts of which no part is too old: 20 seconds, and three times as long as it took to read them. That is the time
-     * until the next ones are there: a poll is followed by a pause of its own length. Changes that the operator makes, and
+     * until the next ones are there: a long poll is followed by a pause of its own length. Changes that the operator makes, and
      * new pods, make facts unusable at once, whatever their age.
      */
     public static Optional<Known> fresh(ElasticsearchFacts facts, Instant now) {

@@ -36,7 +36,8 @@ public final class ClusterJson {
             Map<String, Node> nodes,
             Metadata metadata,
             Optional<Blocks> blocks,
-            Optional<RoutingTable> routingTable) {
+            Optional<String> stateUuid,
+            Optional<PolledShards> routingTable) {
         /** The value for a cluster that has no UUID yet. */
         private static final String NOT_FORMED = "_na_";
 
@@ -63,14 +64,23 @@ public final class ClusterJson {
                     blocks.map(Blocks::ofWrites).orElse(WriteBlocks.NONE));
         }
 
-        ClusterState withShards() {
+        /** Empty if the answer has no routing table. */
+        Optional<ClusterState> withShards() {
             Map<String, Optional<String>> names = new HashMap<>();
             nodes.forEach((id, node) -> names.put(id, Optional.of(node.name)));
-            return new ClusterState(
-                    view(),
-                    routingTable
-                            .orElseThrow(() -> new MalformedAnswerException("routing_table is missing"))
-                            .copies(names));
+            return routingTable.map(table ->
+                    new ClusterState(view(), table.copies(names), new StateVersion(stateUuid, masterNode).text()));
+        }
+
+        ClusterState withRequiredShards() {
+            return withShards().orElseThrow(() -> new MalformedAnswerException("routing_table is missing"));
+        }
+    }
+
+    /** A node that loses its master removes it from its own cluster state, and keeps the UUID of that state. */
+    record StateVersion(Optional<String> stateUuid, Optional<String> masterNode) {
+        Optional<String> text() {
+            return stateUuid.flatMap(uuid -> masterNode.map(master -> uuid + " of " + master));
         }
     }
 

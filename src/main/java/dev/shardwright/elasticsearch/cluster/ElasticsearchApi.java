@@ -5,6 +5,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,6 +25,9 @@ public interface ElasticsearchApi {
 
     /** The view and every copy of every shard, both of the same cluster state. Sizes are not known. */
     Reply<ClusterState> state();
+
+    /** A text that changes with each change of the cluster state; empty if the cluster has no master. */
+    Reply<Optional<String>> stateVersion();
 
     /** Settings below cluster.routing.allocation, with defaults. */
     Reply<ClusterSettings> settings();
@@ -67,7 +71,8 @@ public interface ElasticsearchApi {
     /** The certificates that the node at this endpoint has loaded. */
     Reply<List<NodeCertificate>> certificates(Endpoint node);
 
-    record ClusterState(ClusterView view, List<ShardCopy> shards) {}
+    /** @param version see {@link #stateVersion} */
+    record ClusterState(ClusterView view, List<ShardCopy> shards, Optional<String> version) {}
 
     /** The Elasticsearch version of a node, such as 9.5.3. */
     record NodeVersion(String id, String name, String version) {}

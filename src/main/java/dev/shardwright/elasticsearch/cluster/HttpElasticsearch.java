@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -144,18 +145,30 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     }
 
     /**
-     * The routing table has no filter: Elasticsearch leaves an empty table out when a filter reaches into it. Then an
-     * answer without shards would look like an incomplete one. (7.17 even does so for filters that only exclude
-     * fields.)
+     * Elasticsearch leaves an empty routing table out when a filter reaches into it. Such an answer looks like an
+     * incomplete one, so the table is then requested without a filter.
      */
     @Override
     public Reply<ClusterState> state() {
+        return state(PolledShards.FILTER, ClusterJson.State::withShards).then(state -> state.map(Reply::answer)
+                .orElseGet(() -> state("routing_table", ClusterJson.State::withRequiredShards)));
+    }
+
+    private <T> Reply<T> state(String shards, Function<ClusterJson.State, T> meaning) {
         return client.ask(Request.get(
-                        "/_cluster/state/master_node,nodes,metadata,blocks,routing_table?master_timeout=3s&filter_path="
-                                + MEMBERS + ",routing_table",
+                        "/_cluster/state/version,master_node,nodes,metadata,blocks,routing_table?master_timeout=3s"
+                                + "&filter_path=state_uuid," + MEMBERS + "," + shards,
                         ClusterJson.State.class,
-                        ClusterJson.State::withShards)
+                        meaning)
                 .as(Kind.TABLE));
+    }
+
+    @Override
+    public Reply<Optional<String>> stateVersion() {
+        return client.ask(Request.get(
+                "/_cluster/state/version,master_node?master_timeout=3s&filter_path=state_uuid,master_node",
+                ClusterJson.StateVersion.class,
+                ClusterJson.StateVersion::text));
     }
 
     @Override

@@ -11,17 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The copies of shards in the cluster state. One copy that is not valid fails the whole table, because its node would look
- * emptier than it is.
- */
+/** The shards of some indices in the cluster state, with the reasons why copies are not assigned. */
 public record RoutingTable(Map<String, Index> indices) {
     /** The order of the server has no meaning and can change. */
-    private static final Comparator<ShardCopy> ORDER = Comparator.comparing(ShardCopy::index)
-            .thenComparing(ShardCopy::shard)
-            .thenComparing(copy -> !copy.primary())
-            .thenComparing(copy -> copy.node().orElse(""));
-
     private static final Comparator<IndexShards.Copy> ORDER_IN_INDEX = Comparator.comparing(IndexShards.Copy::shard)
             .thenComparing(copy -> !copy.primary())
             .thenComparing(IndexShards.Copy::state);
@@ -33,63 +25,16 @@ public record RoutingTable(Map<String, Index> indices) {
             String index,
             boolean primary,
             State state,
-            Optional<JsonNode> node,
-            Optional<JsonNode> relocatingNode,
             Optional<UnassignedInfo> unassignedInfo,
             Optional<JsonNode> recoverySource) {}
 
     record UnassignedInfo(
             String reason, Optional<JsonNode> details, Optional<Integer> failedAttempts, String allocationStatus) {}
 
-    /**
-     * Every copy of every shard.
-     *
-     * @param names names of the nodes by id, from the same cluster state
-     */
-    List<ShardCopy> copies(Map<String, Optional<String>> names) {
-        List<ShardCopy> copies = new ArrayList<>();
-        for (String index : indices.keySet()) {
-            for (Copy copy : copiesOf(index)) {
-                require(
-                        index,
-                        isIdOrNull(copy.node) && isIdOrNull(copy.relocatingNode),
-                        "the node of a shard is missing");
-                Optional<String> node = name(index, copy.node.map(JsonNode::textValue), names);
-                Optional<String> relocatingTo = name(index, copy.relocatingNode.map(JsonNode::textValue), names);
-                require(
-                        index,
-                        node.isPresent() == (copy.state != State.UNASSIGNED),
-                        "a shard and its node contradict each other");
-                require(
-                        index,
-                        copy.state != State.RELOCATING || relocatingTo.isPresent(),
-                        "a relocating shard has no target node");
-                copies.add(new ShardCopy(
-                        index, copy.shard, copy.primary, copy.state, node, relocatingTo, Optional.empty()));
-            }
-        }
-        copies.sort(ORDER);
-        return copies;
-    }
-
-    private static Optional<String> name(String index, Optional<String> id, Map<String, Optional<String>> names) {
-        if (id.isEmpty()) {
-            return id;
-        }
-        Optional<String> name = names.getOrDefault(id.get(), Optional.empty());
-        require(index, name.isPresent(), "the node of a shard is not in the list of nodes");
-        return name;
-    }
-
     private static void require(String index, boolean holds, String otherwise) {
         if (!holds) {
             throw new MalformedAnswerException(MalformedAnswerException.inIndex(index) + otherwise);
         }
-    }
-
-    /** The field is null if a shard has no such node. */
-    private static boolean isIdOrNull(Optional<JsonNode> node) {
-        return node.filter(id -> id.isTextual() || id.isNull()).isPresent();
     }
 
     public IndexShards shardsOf(String index) {

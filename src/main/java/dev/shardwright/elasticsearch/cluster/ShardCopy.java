@@ -27,6 +27,10 @@ public record ShardCopy(
         RELOCATING
     }
 
+    public ShardCopy withBytes(Optional<Long> size) {
+        return size.equals(bytes) ? this : new ShardCopy(index, shard, primary, state, node, relocatingTo, size);
+    }
+
     /** Whether a node holds this copy, or is about to: a copy that moves counts on both sides. */
     public boolean isOn(String nodeName) {
         return node.filter(nodeName::equals).isPresent()

@@ -44,6 +44,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     List<Member> nodes = List.of(node("d-0", "p1", "data"), node("m-0", "p2", "master"));
     String version = "8.19.21";
     String healthName = "es";
+    Optional<String> stateVersion = Optional.empty();
     int initializingShards;
     Optional<FailureKind> failure = Optional.empty();
     Optional<RuntimeException> bug = Optional.empty();
@@ -102,7 +103,13 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                         currentView(),
                         shardsOn.stream()
                                 .map(node -> shard(node, Optional.empty()))
-                                .toList()));
+                                .toList(),
+                        stateVersion));
+    }
+
+    @Override
+    public Reply<Optional<String>> stateVersion() {
+        return reply("version", stateVersion);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
@@ -55,11 +56,12 @@ class UsableFactsTest {
                 known.health(),
                 Optional.of(new Details(
                         Fixtures.NOW.minusSeconds(detailsAge),
-                        List.of(),
+                        ShardTable.EMPTY,
                         Map.of(),
                         new ClusterSettings(Map.of()),
                         Map.of(),
                         new Shutdowns.Unsupported(),
+                        true,
                         Duration.ofSeconds(took)))));
     }
 }

@@ -117,7 +117,21 @@ public final class SimApi implements ElasticsearchApi {
 
     @Override
     public Reply<ClusterState> state() {
-        return ask(() -> new ClusterState(view.get(answers::view), shards.get(answers::shards)));
+        return ask(() -> new ClusterState(
+                view.get(answers::view),
+                shards.get(answers::shards).stream()
+                        .map(copy -> copy.withBytes(Optional.empty()))
+                        .toList(),
+                version()));
+    }
+
+    @Override
+    public Reply<Optional<String>> stateVersion() {
+        return ask(this::version);
+    }
+
+    private Optional<String> version() {
+        return Optional.of("state " + cluster.version());
     }
 
     @Override
