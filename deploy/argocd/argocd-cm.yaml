@@ -47,8 +47,8 @@ data:
     if conditions[result] == nil then
       return {status = "Progressing", message = "the operator has not read the resource yet"}
     end
-    -- A Migration waits for cutover.move, and a Kibana has no replicas.
-    if reason == "Waiting" or reason == "Stopped" then
+    -- A Migration waits for cutover.move, a Kibana has no replicas, and the cluster of a ClusterContent is hibernated.
+    if reason == "Waiting" or reason == "Stopped" or reason == "ClusterHibernated" then
       return health("Suspended", result)
     end
     if is("Reconciling", "True") then

@@ -278,7 +278,11 @@ public enum ConditionReason implements Reason {
     InternalError(
             Reconciling, "True", "a bug in the operator", "report it, with the stack trace in the operator's log"),
     Done(Reconciling, "False", "the cluster matches the spec", "no action needed"),
-    Paused(Reconciling, "False", "`spec.paused` is true: the operator changes nothing", "set it to false to continue"),
+    Paused(
+            Reconciling,
+            "False",
+            "`spec.paused` is true: the operator applies no change of the spec",
+            "set it to false to continue"),
 
     WaitingForDeletion(
             Bootstrapped,

@@ -3,8 +3,8 @@ package dev.shardwright.api;
 import io.fabric8.kubernetes.api.model.Condition;
 
 /**
- * The reason of a condition or an event: a stable word for programs. New reasons are constants of {@link ConditionReason} or
- * {@link dev.shardwright.api.snapshot.SnapshotReason}, where they have a help text. To keep the reason of an existing
+ * The reason of a condition or an event: a stable word for programs. New reasons are constants of the enum of their
+ * kind, such as {@link ConditionReason}, where they have a help text. To keep the reason of an existing
  * condition, use {@code condition::getReason}.
  */
 @FunctionalInterface

@@ -29,6 +29,7 @@ public final class ClusterDirectory {
      * @param members the names of the listed nodes that use repositories
      * @param changing which change of its nodes is in progress, for messages; empty if there is none
      * @param identities which identities of repositories its nodes can use
+     * @param hibernated whether its nodes are stopped because the spec says so
      * @param target the address for requests
      */
     public record Entry(
@@ -37,6 +38,7 @@ public final class ClusterDirectory {
             Set<String> members,
             Optional<String> changing,
             IdentitySupport identities,
+            boolean hibernated,
             Target target) {}
 
     /** The data about a cluster; empty if it does not exist or was not reconciled yet. */

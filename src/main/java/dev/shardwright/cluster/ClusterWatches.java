@@ -142,6 +142,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             nodesWithRepositories(result.seen().elasticsearch()),
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
+                            result.plan().isHibernated(),
                             target));
             directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target, mode);

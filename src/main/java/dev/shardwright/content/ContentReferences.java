@@ -16,6 +16,8 @@ interface ContentReferences {
     /** Whether the resource can never reach its cluster again, by the answer of the API server. */
     boolean isClusterGone(ClusterContent content);
 
+    boolean isClusterHibernated(ClusterContent content);
+
     /** Distinguishes this Kubernetes cluster from others. It can change, but seldom. */
     String kubernetes();
 

@@ -59,6 +59,16 @@ record ContentReport(ClusterContent resource, Instant now) {
         return with(before(), "Unknown", needsUser || hasLasted ? STALLED : RECONCILING, reason, message);
     }
 
+    /** Nobody must act. Ready is not Unknown, so that the time of the next wait begins when the cluster starts. */
+    ClusterContentStatus hibernated() {
+        return with(
+                before(),
+                "False",
+                null,
+                ContentReason.ClusterHibernated,
+                "the ElasticCluster is hibernated. The spec is applied when its nodes run again");
+    }
+
     /** The changes of the plan are about to be made. */
     ClusterContentStatus applying(Declared declared, ContentPlan plan) {
         return with(
@@ -189,7 +199,7 @@ record ContentReport(ClusterContent resource, Instant now) {
                 : ClusterContentStatusBuilder.builder(resource.getStatus());
     }
 
-    /** @param derived Reconciling or Stalled, for Flux and Helm; null if the resource is ready */
+    /** @param derived Reconciling or Stalled, for Flux and Helm; null if nothing is left to do */
     private ClusterContentStatus with(
             ClusterContentStatusBuilder status, String ready, String derived, Reason reason, String message) {
         List<Condition> conditions =

@@ -60,6 +60,9 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             run.repeatAfter(NEVER);
         } else if (references.mayNotKnowCluster(run.resource())) {
             run.repeatAfter(POLL);
+        } else if (references.isClusterHibernated(run.resource())) {
+            run.write(report().hibernated());
+            run.repeatAfter(DRIFT);
         } else {
             reconcile(Declared.of(spec()));
         }

@@ -10,11 +10,11 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
 import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.connection.WatchedClusters;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.status.EventWriter;
-import dev.shardwright.snapshot.RepositoryClusters;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -41,7 +41,8 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     private final KubernetesClient client;
     private final InstantSource clock;
     private final Cache<ClusterContent> contents;
-    private final RepositoryClusters clusters;
+    private final WatchedClusters clusters;
+    private final ClusterDirectory directory;
     private final DeletedClusters deleted;
     private final StartupGracePeriod gracePeriod;
     private final EventWriter events;
@@ -56,7 +57,8 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
         this.client = client;
         this.clock = clock;
         this.contents = contents;
-        this.clusters = new RepositoryClusters(client, directory, changed);
+        this.clusters = new WatchedClusters(client, directory, changed);
+        this.directory = directory;
         this.deleted = new DeletedClusters(client);
         this.gracePeriod = new StartupGracePeriod(clock, deleted::isGone);
         this.events = new EventWriter(client);
@@ -75,6 +77,14 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     @Override
     public boolean isClusterGone(ClusterContent content) {
         return deleted.isGone(namespace(content), content.getSpec().clusterRef());
+    }
+
+    @Override
+    public boolean isClusterHibernated(ClusterContent content) {
+        return directory
+                .find(content)
+                .filter(ClusterDirectory.Entry::hibernated)
+                .isPresent();
     }
 
     /** Kubernetes has no identity that every user may read. The authority of its API server is the nearest to one. */

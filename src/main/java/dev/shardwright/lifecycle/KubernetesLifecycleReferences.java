@@ -9,9 +9,9 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
 import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.connection.WatchedClusters;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.status.EventWriter;
-import dev.shardwright.snapshot.RepositoryClusters;
 import dev.shardwright.snapshot.schedule.NewestSnapshot;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
@@ -26,7 +26,7 @@ final class KubernetesLifecycleReferences implements LifecycleReferences, Workfl
     private final KubernetesClient client;
     private final InstantSource clock;
     private final ClusterDirectory directory;
-    private final RepositoryClusters clusters;
+    private final WatchedClusters clusters;
     private final StartupGracePeriod gracePeriod;
     private final EventWriter events;
 
@@ -36,7 +36,7 @@ final class KubernetesLifecycleReferences implements LifecycleReferences, Workfl
         this.client = client;
         this.clock = clock;
         this.directory = directory;
-        this.clusters = new RepositoryClusters(client, directory, changed);
+        this.clusters = new WatchedClusters(client, directory, changed);
         this.gracePeriod = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
         this.events = new EventWriter(client);
     }

@@ -181,7 +181,7 @@ class ArchitectureTest {
             .whereLayer("content")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("snapshot")
-            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "content")
+            .mayOnlyBeAccessedByLayers("operator", "lifecycle")
             .whereLayer("workflow reconcilers")
             .mayOnlyBeAccessedByLayers("operator", "lifecycle", "content", "snapshot")
             .whereLayer("connection")

@@ -67,6 +67,7 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     final Set<String> siblings;
 
     boolean isClusterGone;
+    boolean isClusterHibernated;
     String kubernetes = "here";
     /** The writes to Elasticsearch, also those of records and those that were refused. */
     int sent;
@@ -228,6 +229,11 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     @Override
     public boolean isClusterGone(ClusterContent resource) {
         return operator.kubernetes(() -> isClusterGone);
+    }
+
+    @Override
+    public boolean isClusterHibernated(ClusterContent resource) {
+        return isClusterHibernated;
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -167,8 +168,10 @@ class SharedBucketTest {
         Map<String, String> writers = writing.incarnations();
         Map<String, String> readers = reading.incarnations();
         s3.rotate();
-        assertThat(writing.elastic().refusal("POST", "/_snapshot/" + WRITER + "/_verify", null))
-                .contains("Access Key Id you provided does not exist in our records.");
+        // Connections are refused until the Service has the new pod of the server.
+        Supplier<String> refusal = () -> writing.elastic().refusal("POST", "/_snapshot/" + WRITER + "/_verify", null);
+        Waiting.until("the refusal of the old keys", SOON, refusal, () -> refusal.get()
+                .contains("Access Key Id you provided does not exist in our records."));
         String writerVerifiedAt = status(WRITER).verifiedAt();
         String readerVerifiedAt = status(READER).verifiedAt();
 

@@ -10,6 +10,7 @@ public enum ContentReason implements Reason {
     Applied("True", "the cluster has everything in the spec", "no action needed. See also `status.warnings`"),
     DryRun("True", "`spec.dryRun` is true: nothing is changed", "see `status.changes`. To apply them, set it to false"),
     Applying("False", "the operator makes the changes in `status.changes`", "wait"),
+    ClusterHibernated("False", "the ElasticCluster has `hibernate: true`, so nothing is checked or applied", "nothing"),
     WaitingForRestore(
             "False",
             "a Restore or Migration into the cluster has not finished, and may need the names in the spec",

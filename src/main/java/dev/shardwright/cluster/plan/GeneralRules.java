@@ -11,7 +11,7 @@ final class GeneralRules {
 
     static Optional<String> paused(NodeView node, PlanContext s, PlannedChanges chosen) {
         return s.cluster().getSpec().paused()
-                ? Optional.of("spec.paused is true: the operator changes nothing until it is false")
+                ? Optional.of("spec.paused is true: the operator applies no change of the spec until it is false")
                 : Optional.empty();
     }
 

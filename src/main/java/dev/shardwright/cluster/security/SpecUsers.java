@@ -84,6 +84,11 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
                     "names that begin with " + KibanaNames.USER_PREFIX
                             + " are reserved for the users of Kibanas: use another name");
         }
+        if (user.startsWith(RoleChecks.USER)) {
+            throw InvalidCredentialsException.in(
+                    secretName,
+                    "names that begin with " + RoleChecks.USER + " are reserved for the operator: use another name");
+        }
         if (UserNames.accountOf(user).isPresent()) {
             throw InvalidCredentialsException.in(
                     secretName, "this name is reserved for an ElasticUser: use another name");

@@ -172,7 +172,7 @@ public final class StatusReport {
             return reconciling(
                     report,
                     ConditionReason.Paused,
-                    "spec.paused is true: the operator changes nothing until it is false");
+                    "spec.paused is true: the operator applies no change of the spec until it is false");
         }
         if (report.isHibernated()) {
             return reconciling(

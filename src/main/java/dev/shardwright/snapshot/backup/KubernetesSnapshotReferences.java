@@ -6,7 +6,8 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
 import dev.shardwright.connection.StartupGracePeriod;
-import dev.shardwright.snapshot.RepositoryClusters;
+import dev.shardwright.connection.WatchedClusters;
+import dev.shardwright.snapshot.RepositoryCluster;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
@@ -24,7 +25,7 @@ final class KubernetesSnapshotReferences implements SnapshotReferences, Workflow
     private final KubernetesClient client;
     private final ClusterDirectory clusters;
     private final Cache<SnapshotRepository> repositories;
-    private final RepositoryClusters repositoryClusters;
+    private final WatchedClusters repositoryClusters;
     private final StartupGracePeriod gracePeriod;
 
     /** @param changed called with each Snapshot whose Secrets have changed */
@@ -37,7 +38,7 @@ final class KubernetesSnapshotReferences implements SnapshotReferences, Workflow
         this.client = client;
         this.clusters = clusters;
         this.repositories = repositories;
-        this.repositoryClusters = new RepositoryClusters(client, clusters, changed);
+        this.repositoryClusters = new WatchedClusters(client, clusters, changed);
         this.gracePeriod = new StartupGracePeriod(clock, new DeletedClusters(client)::isGone);
     }
 
@@ -50,7 +51,7 @@ final class KubernetesSnapshotReferences implements SnapshotReferences, Workflow
 
     @Override
     public ClusterResolver.Lookup cluster(Snapshot snapshot) {
-        return repositoryClusters.of(ResourceID.fromResource(snapshot), repository(snapshot));
+        return RepositoryCluster.of(repositoryClusters, ResourceID.fromResource(snapshot), repository(snapshot));
     }
 
     @Override

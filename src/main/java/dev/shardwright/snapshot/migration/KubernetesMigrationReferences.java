@@ -11,12 +11,12 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
 import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.connection.WatchedClusters;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.status.EventWriter;
-import dev.shardwright.snapshot.RepositoryClusters;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
@@ -40,8 +40,8 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final Map<Class<? extends HasMetadata>, InformerEventSource<?, Migration>> children;
-    private final RepositoryClusters sources;
-    private final RepositoryClusters targets;
+    private final WatchedClusters sources;
+    private final WatchedClusters targets;
     private final SecretsInUse secrets;
     private final EventWriter events;
     private final StartupGracePeriod gracePeriod;
@@ -61,8 +61,8 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
                 SnapshotRepository.class, source(SnapshotRepository.class, context),
                 Snapshot.class, source(Snapshot.class, context),
                 Restore.class, source(Restore.class, context));
-        this.sources = new RepositoryClusters(client, directory, changed);
-        this.targets = new RepositoryClusters(client, directory, changed);
+        this.sources = new WatchedClusters(client, directory, changed);
+        this.targets = new WatchedClusters(client, directory, changed);
         this.secrets = new SecretsInUse(client);
         this.deleted = new DeletedClusters(client);
         this.gracePeriod = new StartupGracePeriod(clock, deleted::isGone);
@@ -134,7 +134,7 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
 
     @Override
     public ClusterResolver.Lookup cluster(Migration migration, MigrationSide side) {
-        RepositoryClusters clusters = side.equals(migration.getSpec().source()) ? sources : targets;
+        WatchedClusters clusters = side.equals(migration.getSpec().source()) ? sources : targets;
         return clusters.of(ResourceID.fromResource(migration), side);
     }
 

@@ -7,9 +7,9 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.connection.DeletedClusters;
+import dev.shardwright.connection.WatchedClusters;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.snapshot.RepositoryClusters;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -33,8 +33,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     private final KubernetesClient client;
     private final Cache<Snapshot> snapshots;
     private final Cache<SnapshotRepository> repositories;
-    private final RepositoryClusters repositoryClusters;
-    private final RepositoryClusters others;
+    private final WatchedClusters repositoryClusters;
+    private final WatchedClusters others;
     private final DeletedClusters gone;
     /** External clusters. Their Secrets may be deleted before the Restore when all are deleted together. */
     private final Map<ResourceID, ClusterResolver.Lookup> outside = new ConcurrentHashMap<>();
@@ -49,8 +49,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
         this.client = client;
         this.snapshots = snapshots;
         this.repositories = repositories;
-        this.repositoryClusters = new RepositoryClusters(client, clusters, changed);
-        this.others = new RepositoryClusters(client, clusters, changed);
+        this.repositoryClusters = new WatchedClusters(client, clusters, changed);
+        this.others = new WatchedClusters(client, clusters, changed);
         this.gone = new DeletedClusters(client);
     }
 

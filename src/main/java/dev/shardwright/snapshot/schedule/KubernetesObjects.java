@@ -8,13 +8,14 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.WatchedClusters;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
-import dev.shardwright.snapshot.RepositoryClusters;
+import dev.shardwright.snapshot.RepositoryCluster;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -39,7 +40,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
     private final StatusApply<Snapshot, SnapshotStatus> statuses;
     private final EventWriter events;
     private final DrillClusterRight right;
-    private final RepositoryClusters clusters;
+    private final WatchedClusters clusters;
 
     /** @param changed called with each schedule whose Secrets have changed */
     KubernetesObjects(
@@ -55,7 +56,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
         this.statuses = new StatusApply<>(client, Snapshot::new);
         this.events = new EventWriter(client);
         this.right = new DrillClusterRight(client);
-        this.clusters = new RepositoryClusters(client, directory, changed);
+        this.clusters = new WatchedClusters(client, directory, changed);
     }
 
     @Override
@@ -83,7 +84,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
 
     @Override
     public ClusterResolver.Lookup cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
-        return clusters.of(ResourceID.fromResource(schedule), repository);
+        return RepositoryCluster.of(clusters, ResourceID.fromResource(schedule), repository);
     }
 
     @Override
