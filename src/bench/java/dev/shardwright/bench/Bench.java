@@ -13,8 +13,19 @@ import java.util.stream.Stream;
  * arguments, all sections run. The exit code shows whether everything was measured, not whether the goals were met.
  */
 final class Bench {
-    private static final List<String> ORDER =
-            List.of("one", "mass-50", "mass-200", "mass-1000", "passes", "shards", "content", "start", "takeover");
+    private static final List<String> ORDER = List.of(
+            "one",
+            "changes",
+            "zones",
+            "shards",
+            "content",
+            "takeover",
+            "mass-50",
+            "mass-100",
+            "mass-200",
+            "mass-1000",
+            "passes",
+            "start");
 
     private Bench() {}
 
@@ -25,10 +36,12 @@ final class Bench {
                 .toList();
         Path file = Path.of(System.getProperty("bench.file", PublishedFiles.FIGURES.toString()));
         List<String> failed = new ArrayList<>();
+        Report run = new Report(List.of());
         for (Section section : sections) {
             Console.print("\n== %s: %s".formatted(section.name(), section.title()));
             try {
-                Report.Part part = measured(section);
+                Report.Part part = measured(section, run);
+                run = run.with(part, ORDER);
                 if (!(section instanceof CompareSection)) {
                     store(part, file);
                 }
@@ -50,14 +63,17 @@ final class Bench {
         }
     }
 
-    private static Report.Part measured(Section section) {
+    private static Report.Part measured(Section section, Report run) {
         List<Line> lines = section.measure();
         String day = LocalDate.now(Clock.systemUTC()).toString();
-        return new Report.Part(section.name(), section.title(), day, Machine.inWords(), lines);
+        Report.Part part = new Report.Part(section.name(), section.title(), day, Machine.inWords(), lines);
+        return part.with(section.ratios(part, run));
     }
 
     private static Section section(String name) {
         return switch (name) {
+            case "changes" -> new ChangesSection();
+            case "zones" -> new ZonesSection();
             case "compare" -> new CompareSection();
             case "content" -> new ContentSection();
             case "one" -> new OneSection();

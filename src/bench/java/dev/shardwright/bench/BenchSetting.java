@@ -6,6 +6,10 @@ import java.time.Duration;
 enum BenchSetting {
     /** Pairs of runs in the sections one and content: one run with the operator, and one without. */
     PAIRS("bench.pairs", 2),
+    /** Pairs of rolling restarts in the section changes. */
+    RESTARTS("bench.restarts", 5),
+    /** Pairs of removals of a data node. */
+    REMOVALS("bench.removals", 3),
     /** Seconds for which an idle green cluster is measured. */
     GREEN_IDLE("bench.green-idle", 120),
     /** Seconds without a write after which clusters count as settled. */

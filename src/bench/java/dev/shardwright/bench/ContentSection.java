@@ -4,7 +4,6 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Elastic;
-import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.HttpTrace;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -20,8 +19,6 @@ final class ContentSection implements Section {
     private static final int GROWTH = 15;
 
     private final ContentLoad load = new ContentLoad(BenchSetting.CONTENT.number());
-    private final List<Double> ours = new ArrayList<>();
-    private final List<Double> byScript = new ArrayList<>();
     private final List<Line> costs = new ArrayList<>();
 
     @Override
@@ -37,24 +34,12 @@ final class ContentSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh()) {
-            // The order alternates, because the speed of the machine changes. Only in its first run is the operator
-            // new.
-            for (int pair = 0; pair < BenchSetting.PAIRS.number(); pair++) {
-                if (pair % 2 == 0) {
-                    ours(installation, pair == 0);
-                    byScript(installation);
-                } else {
-                    byScript(installation);
-                    ours(installation, false);
-                }
-            }
-            double ratio = Figures.median(ours) / Figures.median(byScript);
-            List<Line> lines = new ArrayList<>(List.of(
-                    Line.of("seconds", "`apply` until all are ready, median", Figures.median(ours), "s")
-                            .detail("runs: " + ours),
-                    Line.of("seconds-by-script", "the same by a script", Figures.median(byScript), "s")
-                            .detail("runs: " + byScript),
-                    Line.of("ratio", "ratio", ratio, "", Goal.atMost(TIMES_SCRIPT))));
+            // Only in its first run is the operator new.
+            List<Line> lines = new ArrayList<>(Pairs.measure(
+                            BenchSetting.PAIRS.number(),
+                            () -> ours(installation, costs.isEmpty()),
+                            () -> byScript(installation))
+                    .lines("", "`apply` until all are ready", "the same by a script", TIMES_SCRIPT));
             lines.addAll(costs);
             return List.copyOf(lines);
         }
@@ -64,27 +49,26 @@ final class ContentSection implements Section {
         return ClusterManifest.load("single");
     }
 
-    private void byScript(Installation installation) {
+    private double byScript(Installation installation) {
         try (TestNamespace namespace = installation.namespace("script")) {
             Cluster cluster = namespace.apply(node()).awaitGreen();
             namespace.apply(node().put("/paused", "true")); // or the operator would remove the users
             NoMoreWrites.await(installation);
             try (ContentScript script = new ContentScript(cluster)) {
-                byScript.add(script.run(load));
+                return script.run(load);
             }
-            Console.print("  by the script: %.1f s".formatted(byScript.getLast()));
         }
     }
 
-    private void ours(Installation installation, boolean first) {
+    private double ours(Installation installation, boolean first) {
         try (TestNamespace namespace = installation.namespace("content")) {
             Cluster cluster = namespace.apply(node()).awaitGreen();
             NoMoreWrites.await(installation);
             double before = installation.process().memory();
             Instant began = Instant.now();
-            ours.add(load.byOperator(cluster));
+            double seconds = load.byOperator(cluster);
             Requests made = installation.requests(began, Instant.now()).writes();
-            Console.print("  by the operator: %.1f s, %s".formatted(ours.getLast(), made));
+            Console.print("  by the operator: %.1f s, %s".formatted(seconds, made));
             if (first) {
                 costs.add(Line.of("writes", "writes to the API server until then", made.size(), "")
                         .detail(made.toString()));
@@ -93,6 +77,7 @@ final class ContentSection implements Section {
                 costs.add(Line.of("growth", "growth of resident memory", after - before, "MB", Goal.atMost(GROWTH))
                         .detail("from %s MB to %s MB".formatted(Figure.text(before), Figure.text(after))));
             }
+            return seconds;
         }
     }
 

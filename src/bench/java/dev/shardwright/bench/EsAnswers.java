@@ -40,9 +40,18 @@ class EsAnswers {
                 "{\"error\":{\"type\":\"%s\",\"reason\":\"%s\"},\"status\":%d}".formatted(type, reason, status));
     }
 
-    /** The shards of each index. */
-    String routingTable() {
+    /** @param filtered whether only the state and the place of each copy are requested */
+    String routingTable(boolean filtered) {
         return "{}";
+    }
+
+    /** Changes with each change of the cluster state. */
+    long stateVersion() {
+        return 0;
+    }
+
+    int unassignedCopies() {
+        return 0;
     }
 
     Answer to(String method, String uri, String body) {
@@ -58,12 +67,13 @@ class EsAnswers {
                         + "\"available_in_bytes\":900000000}}"));
             case "/_cluster/settings" ->
                 ok("{\"persistent\":{},\"transient\":{},\"defaults\":{\"cluster.routing.allocation.enable\":\"all\"}}");
+            case "/_cluster/state/version,master_node" -> ok("{" + version() + "}");
             case "/_cluster/state/metadata" -> ok("{\"metadata\":{\"cluster_uuid\":\"" + uuid() + "\"}}");
             case "/_nodes/stats/indices/store" -> ok(sizes(Map.of()));
             case "/_nodes/shutdown" -> ok("{\"nodes\":[]}");
             default ->
                 path.startsWith("/_cluster/state/")
-                        ? ok(state(path.contains("routing_table") ? routingTable() : "{}"))
+                        ? ok(state(path.contains("routing_table") ? shards(uri.contains("routing_table.")) : ""))
                         : error(404, "not_simulated", path);
         };
     }
@@ -84,22 +94,32 @@ class EsAnswers {
     }
 
     private String health() {
-        return "{\"cluster_name\":\"%s\",\"status\":\"green\",\"timed_out\":false,\"number_of_nodes\":%d,"
-                        .formatted(cluster, members.size())
+        return "{\"cluster_name\":\"%s\",\"status\":\"%s\",\"timed_out\":false,\"number_of_nodes\":%d,"
+                        .formatted(cluster, unassignedCopies() == 0 ? "green" : "yellow", members.size())
                 + "\"number_of_data_nodes\":%d,\"active_primary_shards\":0,\"active_shards\":0,"
                         .formatted(members.size() - masters().size())
-                + "\"relocating_shards\":0,\"initializing_shards\":0,\"unassigned_shards\":0,"
+                + "\"relocating_shards\":0,\"initializing_shards\":0,\"unassigned_shards\":" + unassignedCopies() + ","
                 + "\"delayed_unassigned_shards\":0,\"number_of_pending_tasks\":0}";
     }
 
-    private String state(String indices) {
+    /** Elasticsearch leaves out a table of which the filter selects nothing. */
+    private String shards(boolean filtered) {
+        String indices = routingTable(filtered);
+        return filtered && indices.equals("{}") ? "" : ",\"routing_table\":{\"indices\":" + indices + "}";
+    }
+
+    private String version() {
+        return "\"state_uuid\":\"state-%d\",\"master_node\":\"%s\""
+                .formatted(stateVersion(), id(masters().getFirst()));
+    }
+
+    private String state(String shards) {
         String voters = masters().stream().map(p -> "\"" + id(p) + "\"").collect(Collectors.joining(","));
-        return "{\"cluster_name\":\"%s\",\"master_node\":\"%s\",\"nodes\":{%s},"
-                        .formatted(cluster, id(masters().getFirst()), members())
+        return "{\"cluster_name\":\"%s\",%s,\"nodes\":{%s},".formatted(cluster, version(), members())
                 + "\"metadata\":{\"cluster_uuid\":\"%s\",\"cluster_uuid_committed\":true,".formatted(uuid())
                 + "\"cluster_coordination\":{\"term\":1,\"last_committed_config\":[%s],\"last_accepted_config\":[%s],"
                         .formatted(voters, voters)
-                + "\"voting_config_exclusions\":[]}},\"routing_table\":{\"indices\":" + indices + "}}";
+                + "\"voting_config_exclusions\":[]}}" + shards + "}";
     }
 
     private String members() {

@@ -3,6 +3,7 @@ package dev.shardwright.bench;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
@@ -31,5 +32,22 @@ final class FastWaiting {
 
     static double seconds(Instant from, Instant to) {
         return Duration.between(from, to).toMillis() / 1000.0;
+    }
+
+    /** Polls ten times a second, for what takes the operator or a script some seconds. An exception counts as false. */
+    static void until(String what, Callable<Boolean> done) {
+        Awaitility.await(what)
+                .atMost(Duration.ofMinutes(10))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .pollInSameThread()
+                .ignoreExceptions()
+                .until(done);
+    }
+
+    static double seconds(Runnable task) {
+        Instant began = Instant.now();
+        task.run();
+        return seconds(began, Instant.now());
     }
 }

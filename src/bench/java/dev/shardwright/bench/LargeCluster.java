@@ -1,10 +1,13 @@
 package dev.shardwright.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +19,13 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The responses of a cluster with 50,000 shard copies. Nodes start, shards move and snapshots end immediately. The
- * measured time is therefore the time to send, read and evaluate the responses.
+ * The responses of a cluster with ten shard copies for each index. Shards recover, shards move and snapshots end
+ * immediately. Copies of a shard are on nodes with successive numbers.
  */
 final class LargeCluster extends EsAnswers {
-    static final int INDICES = 5_000;
     static final int DOCUMENTS_PER_INDEX = 1_000;
     private static final int PRIMARIES = 5;
     private static final String DRAIN = ClusterSettings.PREFIX + ClusterSettings.DRAIN_KEY;
@@ -30,20 +33,47 @@ final class LargeCluster extends EsAnswers {
             ok("{\"acknowledged\":true,\"accepted\":true,\"persistent\":{},\"transient\":{}}");
     private static final String ALL_SHARDS = "\"_shards\":{\"total\":5,\"successful\":5,\"failed\":0}";
 
+    private final int indices;
+
+    /** The nodes that have copies, also while they are stopped. */
+    private final List<String> holders = new ArrayList<>();
+
     private final Map<String, String> shutdowns = new TreeMap<>();
     private final Set<String> drained = new TreeSet<>();
+    private long version;
     private String drainSetting;
     private JsonNode repository;
     private JsonNode snapshot;
 
-    LargeCluster(String cluster, List<Pod> pods) {
+    LargeCluster(String cluster, List<Pod> pods, int indices) {
         super(cluster, pods);
+        this.indices = indices;
+        pods.stream()
+                .filter(pod -> !isMaster(pod))
+                .sorted(Comparator.comparing(SimulatedKubelet::ordinal))
+                .forEach(pod -> holders.add(Pods.name(pod)));
     }
 
-    /** Sets the running pods. A node that was not drained stays in the cluster until its next pod runs. */
-    synchronized void running(List<Pod> pods) {
-        members.keySet().removeAll(drained);
-        pods.forEach(pod -> members.put(pod.getMetadata().getName(), pod));
+    /** The node of this pod joins, or replaces the node of its earlier pod. */
+    synchronized void joins(Pod pod) {
+        members.put(Pods.name(pod), pod);
+        version++;
+    }
+
+    synchronized void leaves(String node) {
+        version += members.remove(node) == null ? 0 : 1;
+    }
+
+    @Override
+    synchronized long stateVersion() {
+        return version;
+    }
+
+    @Override
+    synchronized int unassignedCopies() {
+        int stopped = (int)
+                holders.stream().filter(node -> !members.containsKey(node)).count();
+        return indices * PRIMARIES * 2 * stopped / holders.size();
     }
 
     synchronized Set<String> drained() {
@@ -59,9 +89,10 @@ final class LargeCluster extends EsAnswers {
             return snapshots(parts, json);
         }
         if (parts[1].startsWith("metrics-")) {
-            return counts(parts[1]);
+            return counts(parts[1], parts[2]);
         }
         if (path.matches("/_nodes/.+/shutdown")) {
+            version++;
             shutdowns.compute(
                     parts[2],
                     (id, old) -> json == null
@@ -91,9 +122,11 @@ final class LargeCluster extends EsAnswers {
     }
 
     private Answer drain(String nodes) {
+        version++;
         drainSetting = nodes;
         if (nodes != null) {
             drained.addAll(List.of(nodes.split(",", -1)));
+            holders.removeAll(drained);
         }
         return DONE;
     }
@@ -114,66 +147,62 @@ final class LargeCluster extends EsAnswers {
     }
 
     @Override
-    String routingTable() {
-        List<String> nodes = dataNodes();
+    String routingTable(boolean filtered) {
         return byIndex(i -> "{\"shards\":{"
                 + joined(
                         PRIMARIES,
-                        shard -> "\"" + shard + "\":["
-                                + joined(
-                                        2,
-                                        copy -> "{\"state\":\"STARTED\",\"primary\":" + (copy == 0) + ",\"node\":\""
-                                                + id(node(nodes, i, shard, copy))
-                                                + "\",\"relocating_node\":null,\"shard\":" + shard + ",\"index\":\""
-                                                + index(i)
-                                                + "\",\"allocation_id\":{\"id\":\"J3KlM0TmQ5uXw1dZb0aBcD\"},"
-                                                + "\"relocation_failure_info\":{\"failed_attempts\":0}}")
-                                + "]")
+                        shard -> "\"" + shard + "\":[" + joined(2, copy -> copy(i, shard, copy, filtered)) + "]")
                 + "}}");
     }
 
+    /** The second copy is the primary while the node of the first one is stopped. */
+    private String copy(int index, int shard, int copy, boolean filtered) {
+        String node = node(index, shard, copy);
+        boolean runs = members.containsKey(node);
+        boolean primary = (copy == 0) == members.containsKey(node(index, shard, 0));
+        return "{\"state\":\"" + (runs ? "STARTED" : "UNASSIGNED") + "\",\"primary\":" + primary + ",\"node\":"
+                + (runs ? "\"" + id(node) + "\"" : "null") + ",\"relocating_node\":null"
+                + (filtered
+                        ? "}"
+                        : ",\"shard\":" + shard + ",\"index\":\"" + index(index)
+                                + "\",\"allocation_id\":{\"id\":\"J3KlM0TmQ5uXw1dZb0aBcD\"},"
+                                + "\"relocation_failure_info\":{\"failed_attempts\":0}}");
+    }
+
     private Map<String, String> shardsByNode() {
-        List<String> nodes = dataNodes();
-        Map<String, StringJoiner> indices = new HashMap<>();
-        for (int i = 0; i < INDICES; i++) {
+        Map<String, StringJoiner> byNode = new HashMap<>();
+        for (int i = 0; i < indices; i++) {
             Map<String, StringJoiner> shards = new HashMap<>();
             for (int shard = 0; shard < PRIMARIES; shard++) {
                 for (int copy = 0; copy < 2; copy++) {
-                    shards.computeIfAbsent(node(nodes, i, shard, copy), node -> new StringJoiner(",", "[", "]"))
+                    shards.computeIfAbsent(node(i, shard, copy), node -> new StringJoiner(",", "[", "]"))
                             .add("{\"" + shard + "\":{\"routing\":{\"state\":\"STARTED\",\"primary\":" + (copy == 0)
                                     + "},\"store\":{\"size_in_bytes\":40000}}}");
                 }
             }
             String name = index(i);
-            shards.forEach((node, list) -> indices.computeIfAbsent(node, any -> new StringJoiner(",", "{", "}"))
+            shards.forEach((node, list) -> byNode.computeIfAbsent(node, any -> new StringJoiner(",", "{", "}"))
                     .add("\"" + name + "\":" + list));
         }
-        return indices.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, node -> node.getValue()
+        return byNode.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, node -> node.getValue()
                 .toString()));
     }
 
-    private List<String> dataNodes() {
-        return members.keySet().stream()
-                .filter(name -> !isMaster(members.get(name)) && !drained.contains(name))
-                .toList();
+    private String node(int index, int shard, int copy) {
+        return holders.get((index + 2 * shard + copy) % holders.size());
     }
 
-    private static String node(List<String> nodes, int index, int shard, int copy) {
-        return nodes.get((index + 2 * shard + copy) % nodes.size());
-    }
-
-    /** One answer for the refresh, the count and the statistics of an index. */
-    private static Answer counts(String index) {
-        return ok("{%s,\"count\":%d,\"indices\":{\"%s\":{\"uuid\":\"%s\",\"shards\":{%s}}}}"
-                .formatted(
-                        ALL_SHARDS,
-                        DOCUMENTS_PER_INDEX,
-                        index,
-                        indexUuid(index),
-                        joined(
-                                PRIMARIES,
-                                shard -> "\"" + shard
-                                        + "\":[{\"routing\":{\"primary\":true},\"seq_no\":{\"max_seq_no\":199}}]")));
+    /** The answer for the refresh, the count or the statistics of these indices. */
+    private static Answer counts(String names, String api) {
+        if (!api.equals("_stats")) {
+            return ok("{" + ALL_SHARDS + ",\"count\":" + DOCUMENTS_PER_INDEX + "}");
+        }
+        String shards = joined(
+                PRIMARIES,
+                shard -> "\"" + shard + "\":[{\"routing\":{\"primary\":true},\"seq_no\":{\"max_seq_no\":199}}]");
+        return ok(Stream.of(names.split(",|%2C", -1))
+                .map(index -> "\"%s\":{\"uuid\":\"%s\",\"shards\":{%s}}".formatted(index, indexUuid(index), shards))
+                .collect(Collectors.joining(",", "{" + ALL_SHARDS + ",\"indices\":{", "}}")));
     }
 
     private Answer snapshots(String[] path, JsonNode body) {
@@ -202,7 +231,7 @@ final class LargeCluster extends EsAnswers {
                 {"snapshots": [{"snapshot": "%s", "uuid": "u", "state": "SUCCESS", "indices": %s, "metadata": %s,
                  "start_time_in_millis": 1000, "end_time_in_millis": 2000, "failures": [],
                  "shards": {"total": %4$d, "successful": %4$d, "failed": 0}}]}
-                """.formatted(path[3], snapshot.get("indices"), snapshot.get("metadata"), INDICES * PRIMARIES));
+                """.formatted(path[3], snapshot.get("indices"), snapshot.get("metadata"), indices * PRIMARIES));
     }
 
     private static String index(int number) {
@@ -214,8 +243,8 @@ final class LargeCluster extends EsAnswers {
         return UUID.nameUUIDFromBytes(index.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    private static String byIndex(IntFunction<String> json) {
-        return "{" + joined(INDICES, i -> "\"" + index(i) + "\":" + json.apply(i)) + "}";
+    private String byIndex(IntFunction<String> json) {
+        return "{" + joined(indices, i -> "\"" + index(i) + "\":" + json.apply(i)) + "}";
     }
 
     private static String joined(int count, IntFunction<String> json) {

@@ -120,4 +120,19 @@ final class MassSection implements Section {
                 .detail(made.toString()));
         lines.add(targets.memoryLine("memory-idle", "resident memory after it", process.memory()));
     }
+
+    @Override
+    public List<Line> ratios(Report.Part own, Report earlier) {
+        return earlier
+                .part(PREFIX + clusters / TenTimes.FACTOR)
+                .filter(tenth -> clusters % TenTimes.FACTOR == 0)
+                .stream()
+                .map(tenth -> TenTimes.line(
+                        "CPU until nothing is left to do, against a tenth of the clusters", cpu(own), cpu(tenth)))
+                .toList();
+    }
+
+    private static double cpu(Report.Part part) {
+        return part.line("cpu-settled").orElseThrow().figure().doubleValue();
+    }
 }

@@ -22,13 +22,15 @@ import java.util.List;
  */
 final class OneSection implements Section {
     private static final ClusterManifest SAMPLE = ClusterManifest.read(Path.of("samples", "quickstart.yaml"));
-    private static final double TIMES_BY_HAND = 1.10;
+    private static final double TIMES_BY_HAND = 1.05;
+    private static final int READS = 5;
     private static final int WRITES = 30;
-    private static final double IDLE_CPU = 0.73;
-    private static final int MEMORY = 130;
+    private static final double IDLE_CPU = 0.7;
+    private static final int MEMORY = 190;
 
     private final List<Double> ours = new ArrayList<>();
     private final List<Double> byHand = new ArrayList<>();
+    private final List<Double> reads = new ArrayList<>();
     private final List<Double> writes = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
 
@@ -61,15 +63,13 @@ final class OneSection implements Section {
             lines.clear();
             double ratio = Figures.median(ours) / Figures.median(byHand);
             lines.add(Line.of("seconds", "`apply` to green, median", Figures.median(ours), "s")
-                    .eck("82-85 s")
                     .detail("runs: " + ours));
             lines.add(Line.of("seconds-by-hand", "the same pods with TLS applied by hand", Figures.median(byHand), "s")
-                    .eck("57 s")
                     .detail("runs: " + byHand));
-            lines.add(Line.of("ratio", "ratio", ratio, "", Goal.atMost(TIMES_BY_HAND))
-                    .eck("1.4-1.5"));
+            lines.add(Line.of("ratio", "ratio", ratio, "", Goal.atMost(TIMES_BY_HAND)));
+            lines.add(Line.of("reads", "reads until green, most", Percentile.of(reads, 1), "", Goal.atMost(READS))
+                    .detail("runs: " + reads));
             lines.add(Line.of("writes", "writes until green, most", Percentile.of(writes, 1), "", Goal.atMost(WRITES))
-                    .eck("78-91")
                     .detail("runs: " + writes));
             lines.addAll(idle);
             return List.copyOf(lines);
@@ -93,11 +93,9 @@ final class OneSection implements Section {
             cluster.elastic().awaitGreen(spec().totalReplicas(), Cluster.FORMATION);
             ours.add(since(began));
             cluster.awaitGreen();
-            Requests made = installation
-                    .requests(began, Instant.now())
-                    .in(namespace.name())
-                    .writes();
-            writes.add((double) made.size());
+            Requests made = installation.requests(began, Instant.now()).in(namespace.name());
+            reads.add((double) made.reads().size());
+            writes.add((double) made.writes().size());
             Console.print("  by the operator: green after %.1f s, %s".formatted(ours.getLast(), made));
             if (last) {
                 idle(installation);
@@ -116,14 +114,10 @@ final class OneSection implements Section {
         double cpu = process.cpu() - before;
         Requests made = installation.requests(from, to);
         String during = "%s idle minutes: ".formatted(Figure.text(time.toSeconds() / 60.0));
-        lines.add(Line.of("idle-reads", during + "reads", made.reads().size(), "", Goal.exactly(0))
-                .eck("0"));
-        lines.add(Line.of("idle-writes", during + "writes", made.writes().size(), "", Goal.exactly(0))
-                .eck("0"));
-        lines.add(Line.of("idle-cpu", during + "CPU", cpu, "s", Goal.under(IDLE_CPU))
-                .eck("0.73 s"));
-        lines.add(Line.of("memory", "resident memory", process.memory(), "MB", Goal.under(MEMORY))
-                .eck("85 MB"));
+        lines.add(Line.of("idle-reads", during + "reads", made.reads().size(), "", Goal.exactly(0)));
+        lines.add(Line.of("idle-writes", during + "writes", made.writes().size(), "", Goal.exactly(0)));
+        lines.add(Line.of("idle-cpu", during + "CPU", cpu, "s", Goal.atMost(IDLE_CPU)));
+        lines.add(Line.of("memory", "resident memory", process.memory(), "MB", Goal.atMost(MEMORY)));
     }
 
     private static double since(Instant began) {

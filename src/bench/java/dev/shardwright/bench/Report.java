@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The latest results of each section. A run of some sections replaces only their results. */
 record Report(List<Part> parts) {
@@ -31,6 +32,15 @@ record Report(List<Part> parts) {
     record Part(String section, String title, String date, String machine, List<Line> lines) {
         Part {
             lines = List.copyOf(lines);
+        }
+
+        Part with(List<Line> more) {
+            return new Part(
+                    section,
+                    title,
+                    date,
+                    machine,
+                    Stream.concat(lines.stream(), more.stream()).toList());
         }
 
         Optional<Line> line(String id) {

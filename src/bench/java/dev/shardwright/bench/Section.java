@@ -15,4 +15,9 @@ interface Section {
 
     /** Runs the measurement and prints its progress. */
     List<Line> measure();
+
+    /** Ratios of its own figures to those of the sections before it in the same run. */
+    default List<Line> ratios(Report.Part own, Report earlier) {
+        return List.of();
+    }
 }

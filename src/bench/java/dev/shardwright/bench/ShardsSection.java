@@ -12,13 +12,16 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Restarts all nodes of a {@link LargeCluster}, drains one of them, and takes a snapshot. */
 final class ShardsSection implements Section {
     private static final int DATA_NODES = 20;
+    private static final int INDICES = 5_000;
+    private static final double RESTART_CPU = 40;
+    private static final double SNAPSHOT_CPU = 15;
     private static final int NODES = DATA_NODES + 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -38,6 +41,21 @@ final class ShardsSection implements Section {
 
     @Override
     public List<Line> measure() {
+        double ofTenth = cpu(measure(INDICES / TenTimes.FACTOR));
+        List<Line> all = new ArrayList<>(measure(INDICES));
+        all.add(TenTimes.line("CPU for all three, against a tenth of the shards", cpu(all), ofTenth));
+        return all;
+    }
+
+    private static double cpu(List<Line> measured) {
+        return measured.stream()
+                .filter(line -> line.id().endsWith("-cpu"))
+                .mapToDouble(line -> line.figure().doubleValue())
+                .sum();
+    }
+
+    private List<Line> measure(int indices) {
+        lines.clear();
         try (Installation installation = Installation.fresh();
                 TestNamespace namespace = installation.namespace("shards");
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
@@ -50,39 +68,49 @@ final class ShardsSection implements Section {
             cluster = namespace.apply(first);
             Waiting.until(
                     "all pods", TIMEOUT, cluster::progress, () -> cluster.pods().size() == NODES);
-            elasticsearch = clusters.add(LargeCluster::new);
+            elasticsearch = clusters.add((name, pods) -> new LargeCluster(name, pods, indices));
             cluster.awaitSettled(TIMEOUT);
 
             List<String> before = cluster.pods().stream().map(Pods::uid).toList();
             ClusterManifest restarted = first.put("/update", "{restartTrigger: again}");
-            timed(operator, "restart", "restart of all " + NODES + " nodes", () -> change(restarted));
+            timed(
+                    operator,
+                    "restart",
+                    "restart of all " + NODES + " nodes",
+                    Optional.of(RESTART_CPU),
+                    () -> change(restarted));
             assertThat(cluster.pods()).map(Pods::uid).hasSize(NODES).doesNotContainAnyElementsOf(before);
 
             ClusterManifest smaller = restarted.putInPool("data", "replicas", "" + (DATA_NODES - 1));
-            timed(operator, "drain", "drain and removal of one node", () -> change(smaller));
+            timed(operator, "drain", "drain and removal of one node", Optional.empty(), () -> change(smaller));
             assertThat(elasticsearch.drained()).hasSize(1);
             assertThat(cluster.pods())
                     .map(Pods::name)
                     .hasSize(NODES - 1)
                     .doesNotContainAnyElementsOf(elasticsearch.drained());
 
-            snapshot(operator, new Resources(namespace));
+            snapshot(operator, new Resources(namespace), indices);
             lines.add(Line.of("memory-peak", "resident memory, peak", operator.memoryPeak(), "MB"));
             return List.copyOf(lines);
         }
     }
 
-    private void snapshot(OperatorProcess operator, Resources resources) {
+    private void snapshot(OperatorProcess operator, Resources resources, int indices) {
         resources.apply(
                 "SnapshotRepository",
                 "backups",
                 "clusterRef: {name: " + cluster.name() + "}\nfs: {location: /snapshots}\n");
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", TIMEOUT);
-        timed(operator, "snapshot", "snapshot, each index counted before and after", () -> resources
-                .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
-                .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));
+        timed(
+                operator,
+                "snapshot",
+                "snapshot, each index counted before and after",
+                Optional.of(SNAPSHOT_CPU),
+                () -> resources
+                        .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
+                        .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));
         assertThat(resources.get(Snapshot.class, "all").getStatus().documents())
-                .isEqualTo((long) LargeCluster.INDICES * LargeCluster.DOCUMENTS_PER_INDEX);
+                .isEqualTo((long) indices * LargeCluster.DOCUMENTS_PER_INDEX);
     }
 
     /** Applies the spec, and reports new pods as running until the change is complete. */
@@ -90,20 +118,20 @@ final class ShardsSection implements Section {
         cluster.namespace().apply(manifest);
         Waiting.until("the change", TIMEOUT, cluster::progress, () -> {
             List<Pod> pods = cluster.pods();
-            elasticsearch.running(pods);
-            pods.stream()
-                    .filter(pod -> pod.getStatus().getPodIP() == null)
-                    .forEach(pod -> SimulatedKubelet.runsAgain(
-                            cluster.namespace().client(), pod, SimulatedClusters.address(0)));
+            elasticsearch.drained().stream()
+                    .filter(node -> pods.stream().map(Pods::name).noneMatch(node::equals))
+                    .forEach(elasticsearch::leaves);
+            pods.stream().filter(pod -> pod.getStatus().getPodIP() == null).forEach(pod -> {
+                elasticsearch.joins(pod);
+                SimulatedKubelet.runsAgain(cluster.namespace().client(), pod, SimulatedClusters.address(0));
+            });
             return cluster.isSettled();
         });
     }
 
-    private void timed(OperatorProcess operator, String id, String what, Runnable task) {
+    private void timed(OperatorProcess operator, String id, String what, Optional<Double> mostCpu, Runnable task) {
         double cpu = operator.cpu();
-        Instant began = Instant.now();
-        task.run();
-        lines.add(Line.of(id, what, FastWaiting.seconds(began, Instant.now()), "s"));
-        lines.add(Line.of(id + "-cpu", "CPU for it", operator.cpu() - cpu, "s"));
+        lines.add(Line.of(id, what, FastWaiting.seconds(task), "s"));
+        lines.add(Line.of(id + "-cpu", "CPU for it", operator.cpu() - cpu, "s", mostCpu.map(Goal::atMost)));
     }
 }

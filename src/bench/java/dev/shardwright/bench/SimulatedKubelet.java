@@ -25,6 +25,12 @@ final class SimulatedKubelet {
         report(client, pod, address, "{\"data\":\"present\",\"offer\":\"none\"}");
     }
 
+    /** The number of a pod in its StatefulSet. */
+    static int ordinal(Pod pod) {
+        String name = pod.getMetadata().getName();
+        return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
+    }
+
     private static void report(KubernetesClient client, Pod pod, String address, String volume) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         Pod running = new PodBuilder(pod)

@@ -46,12 +46,11 @@ final class StartSection implements Section {
                     Line.of("ready", "process start to ready, median", ready(deployed), "s")
                             .detail("runs: " + deployed),
                     Line.of(
-                                    "first-reconcile",
-                                    "process start to first reconcile, median",
-                                    reconciled(deployed),
-                                    "s",
-                                    Goal.atMost(SECONDS))
-                            .eck("0.4 s"),
+                            "first-reconcile",
+                            "process start to first reconcile, median",
+                            reconciled(deployed),
+                            "s",
+                            Goal.atMost(SECONDS)),
                     Line.of("memory-idle", "resident memory without clusters", memory[0], "MB"),
                     Line.of(
                                     "handover",
@@ -59,7 +58,6 @@ final class StartSection implements Section {
                                     Figures.median(handovers),
                                     "s",
                                     Goal.atMost(SECONDS))
-                            .eck("17.9 s")
                             .detail("runs: " + handovers),
                     Line.of("plain-ready", "plain `java -jar`, no flags: start to ready", ready(plain), "s")
                             .detail("runs: " + plain),

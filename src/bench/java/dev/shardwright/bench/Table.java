@@ -13,12 +13,14 @@ final class Table {
 
     /** The figures that matter most to users. */
     private static final List<Headline> MOST_IMPORTANT = List.of(
-            new Headline("one", "seconds", "five nodes: from `kubectl apply` to green"),
-            new Headline("one", "writes", "five nodes: writes to the API server until green"),
+            new Headline("one", "ratio", "five nodes from `kubectl apply` to green, against the same pods by hand"),
+            new Headline(
+                    "changes",
+                    "restart-ratio",
+                    "rolling restart of five nodes, against a script without safety checks"),
+            new Headline("zones", "ratio", "restart of 12 data nodes zone by zone, against one node at a time"),
+            new Headline("shards", "restart-cpu", "50,000 shard copies: CPU time of the operator to restart 23 nodes"),
             new Headline("one", "memory", "one cluster: memory of the operator"),
-            new Headline("mass-50", "idle-cpu", "50 clusters: CPU time of the operator in an idle minute"),
-            new Headline("mass-200", "seconds", "200 clusters at once: until all StatefulSets exist"),
-            new Headline("mass-200", "memory-idle", "200 clusters: memory of the operator"),
             new Headline("mass-1000", "memory-idle", "1,000 clusters: memory of the operator"),
             new Headline("start", "handover", "the operator's pod is deleted: until the next one leads"));
 
@@ -36,30 +38,29 @@ final class Table {
 
     /** The most important figures. */
     static String most(Report report) {
-        return "| what | Shardwright | ECK |\n|---|---|---|\n"
+        return "| what | figure |\n|---|---|\n"
                 + MOST_IMPORTANT.stream()
                         .flatMap(m -> report.part(m.section()).flatMap(part -> part.line(m.line())).stream()
-                                .map(line -> "| %s | %s | %s |\n".formatted(m.what(), line.shown(), or(line.eck()))))
+                                .map(line -> "| %s | %s |\n".formatted(m.what(), line.shown())))
                         .collect(Collectors.joining());
     }
 
     /** One table for all sections, followed by the dates and machines of the measurements. */
     static String all(Report report) {
-        return "| what | figure | goal | ECK |\n|---|---|---|---|\n"
+        return "| what | figure | goal |\n|---|---|---|\n"
                 + report.parts().stream().map(Table::rows).collect(Collectors.joining())
                 + "\n"
                 + machines(report);
     }
 
     private static String rows(Report.Part part) {
-        return "| **" + part.title() + "** | | | |\n"
+        return "| **" + part.title() + "** | | |\n"
                 + part.lines().stream().map(Table::row).collect(Collectors.joining());
     }
 
     private static String row(Line line) {
         String missed = Boolean.FALSE.equals(line.met()) ? " **not met**" : "";
-        return "| %s | %s%s | %s | %s |\n"
-                .formatted(line.what(), line.shown(), missed, or(line.goal()), or(line.eck()));
+        return "| %s | %s%s | %s |\n".formatted(line.what(), line.shown(), missed, or(line.goal()));
     }
 
     private static String or(String text) {

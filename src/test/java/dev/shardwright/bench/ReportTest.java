@@ -40,7 +40,7 @@ class ReportTest {
         Report report = new Report(List.of(part(
                 "one",
                 "2026-01-01",
-                Line.of("a", "a", 1.25, "s", Goal.under(2)).eck("3 s").detail("runs: 1"),
+                Line.of("a", "a", 1.25, "s", Goal.under(2)).detail("runs: 1"),
                 Line.of("b", "b", 0, ""))));
         Path file = folder.resolve("bench.json");
 
@@ -56,7 +56,7 @@ class ReportTest {
         Report report = new Report(List.of(part(
                 "one",
                 "2026-01-01",
-                Line.of("a", "fast", 1, "s", Goal.atMost(2)).eck("3 s"),
+                Line.of("a", "fast", 1, "s", Goal.atMost(2)),
                 Line.of("b", "slow", 2.5, "s", Goal.atMost(2)))));
 
         String page = Table.into("before\n<!-- bench -->\nold\n<!-- /bench -->\nafter\n", Table.all(report));
@@ -64,8 +64,8 @@ class ReportTest {
         assertThat(page)
                 .startsWith("before\n<!-- bench -->\n| what")
                 .endsWith("<!-- /bench -->\nafter\n")
-                .contains("| fast | 1 s | at most 2 | 3 s |\n")
-                .contains("| slow | 2.5 s **not met** | at most 2 |  |\n")
+                .contains("| fast | 1 s | at most 2 |\n")
+                .contains("| slow | 2.5 s **not met** | at most 2 |\n")
                 .contains("2026-01-01, " + MACHINE + " (`one`).")
                 .doesNotContain("old");
         assertThat(Table.into(page, Table.all(report))).isEqualTo(page);

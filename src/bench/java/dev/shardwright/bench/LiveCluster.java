@@ -1,0 +1,83 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.Pods;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.UnaryOperator;
+
+/** A cluster on real pods that the operator and a script change in turn. The same code notices the end of both changes. */
+final class LiveCluster implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private final Cluster cluster;
+    private final Elastic elastic;
+    private final SharedIndexInformer<Pod> pods;
+    private ClusterManifest manifest;
+
+    LiveCluster(TestNamespace namespace, ClusterManifest manifest) {
+        this.manifest = manifest;
+        this.cluster = namespace.apply(manifest).awaitGreen();
+        this.elastic = cluster.elastic();
+        this.pods = namespace.client().pods().inNamespace(namespace.name()).inform();
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    Elastic elastic() {
+        return elastic;
+    }
+
+    /** From a watch, so that polls send no request. */
+    List<Pod> pods() {
+        return pods.getStore().list();
+    }
+
+    void apply(UnaryOperator<ClusterManifest> change) {
+        manifest = change.apply(manifest);
+        cluster.namespace().apply(manifest);
+    }
+
+    void settle() {
+        cluster.awaitSettled(TIMEOUT);
+    }
+
+    /** Runs a script while the operator leaves the cluster alone. */
+    double paused(DoubleSupplier script) {
+        apply(spec -> spec.put("/paused", "true"));
+        Waiting.until("the pause", TIMEOUT, cluster::progress, () -> cluster.condition("Reconciling")
+                .filter(condition -> condition.getReason().equals("Paused"))
+                .isPresent());
+        double seconds = script.getAsDouble();
+        apply(spec -> spec.put("/paused", "false"));
+        return seconds;
+    }
+
+    /** Waits until these pods have ready successors, and the cluster is green with all nodes. */
+    void awaitReplaced(List<Pod> old) {
+        FastWaiting.until("new pods", () -> old.stream().allMatch(before -> pods().stream()
+                .anyMatch(pod -> Pods.name(pod).equals(Pods.name(before))
+                        && !Pods.uid(pod).equals(Pods.uid(before))
+                        && Readiness.isPodReady(pod))));
+        FastWaiting.until("green", () -> !elastic.get(
+                        "/_cluster/health?wait_for_status=green&timeout=3s&wait_for_nodes=" + pods().size())
+                .required("timed_out")
+                .asBoolean());
+    }
+
+    @Override
+    public void close() {
+        pods.close();
+        elastic.close();
+    }
+}
