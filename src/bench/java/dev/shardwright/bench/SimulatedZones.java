@@ -76,6 +76,7 @@ final class SimulatedZones implements AutoCloseable {
                 .create();
     }
 
+    /** Kubernetes then removes their pods, which no kubelet would stop. */
     @Override
     public void close() {
         hosts.forEach(host -> client.resource(host).delete());

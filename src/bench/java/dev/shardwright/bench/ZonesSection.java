@@ -45,8 +45,8 @@ final class ZonesSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh();
-                SimulatedZones hosts = new SimulatedZones(installation.client());
                 TestNamespace namespace = installation.namespace("zones");
+                SimulatedZones hosts = new SimulatedZones(installation.client());
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             zones = hosts;
             manifest = Fleet.unscheduled(namespace, 1)

@@ -57,7 +57,8 @@ class MasterVolumesLostTest {
                 .delete());
         lost.forEach(cluster::deletePod);
 
-        Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(10));
+        // Until the pods have stopped, the reason is DataWouldBeLost.
+        Condition stalled = cluster.awaitStalledMessage("In use: ", Duration.ofMinutes(10));
         assertThat(stalled.getReason()).isEqualTo("CannotElectMaster");
         assertThat(stalled.getMessage())
                 .contains("In use: data-mixed-node-0.", "state: data-mixed-node-1, data-mixed-node-2.");

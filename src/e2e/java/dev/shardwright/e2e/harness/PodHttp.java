@@ -159,6 +159,7 @@ final class PodHttp implements AutoCloseable {
             if (response.getCode() >= 300) {
                 throw new Refused(
                         response.getCode(),
+                        text,
                         pod + ": " + response.getCode() + " to " + method + " " + path + ": " + text);
             }
             return text;
@@ -213,10 +214,20 @@ final class PodHttp implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         private final int status;
+        private final String body;
 
-        Refused(int status, String message) {
+        Refused(int status, String body, String message) {
             super(message, null);
             this.status = status;
+            this.body = body;
+        }
+
+        int status() {
+            return status;
+        }
+
+        String body() {
+            return body;
         }
 
         boolean isAuthenticated() {

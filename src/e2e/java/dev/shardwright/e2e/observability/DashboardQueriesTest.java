@@ -55,6 +55,16 @@ class DashboardQueriesTest {
                 drill: {schedule: "* * * * *", scratchIndices: {prefix: rehearsal-}}
                 """);
 
+        resources.apply("ClusterContent", "settings", """
+                clusterRef: {name: single}
+                clusterSettings: {search.max_buckets: 20000}
+                """);
+        resources.apply("ElasticUser", "reader", """
+                clusterRef: {name: single}
+                roles: [viewer]
+                secretName: reader
+                """);
+
         List<String> missing = new ArrayList<>(Monitoring.queries().stream()
                 .map(query -> query.replace("$namespace", namespace.name())
                         .replace("$cluster", "single")

@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.security;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.Kibana;
@@ -123,10 +125,11 @@ class KibanaLoginsTest {
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).doesNotContain("kibana_system");
     }
 
-    @Test
-    void namesOfTheseUsersAreReserved() {
+    @ParameterizedTest
+    @ValueSource(strings = {ONE, RoleChecks.USER, RoleChecks.USER + "-0123456789"})
+    void namesOfTheseUsersAndOfTheRoleChecksAreReserved(String name) {
         store.specify("auth: {users: [{secretName: mine}]}");
-        store.user("mine", Map.of("username", ONE, "password", "mine-mine", "roles", "superuser"));
+        store.user("mine", Map.of("username", name, "password", "mine-mine", "roles", "superuser"));
         assertThat(store.dryRun().problems()).singleElement().satisfies(problem -> assertThat(problem.message())
                 .contains("Secret mine", "reserved", "use another name"));
     }
