@@ -103,7 +103,7 @@ final class LargeCluster extends EsAnswers {
         }
         if (path.startsWith("/_cluster/state/metadata")) {
             return ok("{\"metadata\":{\"cluster_uuid\":\"" + uuid() + "\""
-                    + (uri.contains("metadata.indices") ? ",\"indices\":" + byIndex(LargeCluster::metadata) : "")
+                    + (uri.contains("metadata.indices") ? ",\"indices\":" + byIndex(i -> metadata(i, uri)) : "")
                     + "}}");
         }
         return switch (path) {
@@ -139,7 +139,13 @@ final class LargeCluster extends EsAnswers {
                 """.formatted(drainSetting == null ? "" : "\"" + DRAIN + "\":\"" + drainSetting + "\""));
     }
 
-    private static String metadata(int index) {
+    /** Polls ask only for the settings of allocation, and snapshots for more. */
+    private static String metadata(int index, String uri) {
+        if (!uri.contains("metadata.indices.*.state")) {
+            return """
+                    {"settings":{"index.number_of_replicas":"1","index.version.created":"9060000",\
+                    "index.routing.allocation.total_shards_per_node":"2"}}""";
+        }
         return """
                 {"state":"open","aliases":[],"settings":{"index.uuid":"%s","index.number_of_shards":"%d",
                 "index.number_of_replicas":"1","index.version.created":"9060000","index.creation_date":"1000",

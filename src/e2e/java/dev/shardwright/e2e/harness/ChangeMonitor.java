@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Monitors a cluster during a change: writes documents continuously and reads the cluster's state every second. */
 public final class ChangeMonitor implements AutoCloseable {
     private static final int FIRST_DOCUMENTS = 50;
     private static final Duration SOON = Duration.ofMinutes(1);
 
-    private final ClusterInUse inUse;
+    private final Optional<ClusterInUse> inUse;
     private final Writer writer;
     private final StatePoller poller;
 
-    private ChangeMonitor(ClusterInUse inUse, Writer writer, StatePoller poller) {
+    private ChangeMonitor(Optional<ClusterInUse> inUse, Writer writer, StatePoller poller) {
         this.inUse = inUse;
         this.writer = writer;
         this.poller = poller;
@@ -25,8 +26,17 @@ public final class ChangeMonitor implements AutoCloseable {
      * acknowledged.
      */
     public static ChangeMonitor of(Cluster cluster, WrittenIndex... indices) {
-        ChangeMonitor monitor = new ChangeMonitor(
-                ClusterInUse.fill(cluster), Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
+        return start(cluster, Optional.of(ClusterInUse.fill(cluster)), indices);
+    }
+
+    /** The same without the indices of a cluster in use. */
+    public static ChangeMonitor ofUnused(Cluster cluster, WrittenIndex... indices) {
+        return start(cluster, Optional.empty(), indices);
+    }
+
+    private static ChangeMonitor start(Cluster cluster, Optional<ClusterInUse> inUse, WrittenIndex... indices) {
+        ChangeMonitor monitor =
+                new ChangeMonitor(inUse, Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
         try {
             monitor.awaitDocuments(FIRST_DOCUMENTS);
             return monitor;
@@ -63,7 +73,7 @@ public final class ChangeMonitor implements AutoCloseable {
         figures.record(
                 change + "-longest-write-gap-seconds", writer.longestWait().toMillis() / 1000.0);
         assertThat(missing).as("acknowledged documents that are lost").isEmpty();
-        inUse.verify();
+        inUse.ifPresent(ClusterInUse::verify);
         return poller.history().oneUuid();
     }
 

@@ -53,7 +53,8 @@ class UpgradeCheckTest {
         operator.awaitReady();
         Cluster cluster = namespaces.open("check").apply(at(oldest)).awaitGreen();
         cluster.elastic().index(ANCIENT, DOCUMENTS);
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("early"))) {
+        // System indices of 7.17 would block the second upgrade, and the test image has no API that migrates them.
+        try (ChangeMonitor monitor = ChangeMonitor.ofUnused(cluster, WrittenIndex.replicated("early"))) {
             applyAndWait(cluster, at(between), EVERY_NODE);
             monitor.finishAndVerify(figures, "upgrade-7-to-8").neverRed().neverDown(1, podNames(cluster));
         }
