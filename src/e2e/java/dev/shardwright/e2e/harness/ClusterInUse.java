@@ -68,6 +68,7 @@ public final class ClusterInUse {
 
     /** Asserts that all indices are there with their documents, aliases and states. */
     public void verify() {
+        api.close(); // the change may have replaced the authority or the password
         JsonNode indices = indices();
         assertThat(indices.fieldNames()).toIterable().contains(".geoip_databases", ".security-7", SHRUNK, LOCKED);
         assertThat(api.count(STREAM)).as("documents of the data stream").isEqualTo(2 * DOCUMENTS);
