@@ -46,7 +46,10 @@ final class DiskPollPolicy {
         UsableFacts.of(report.seen(), report.plan().bootstrap(), report.now())
                 .flatMap(Known::details)
                 .map(Details::at)
-                .ifPresent(at -> lastReading = Optional.of(at));
+                .ifPresent(at -> {
+                    lastReading = Optional.of(at);
+                    lastFailure = lastFailure.filter(failed -> failed.isAfter(at));
+                });
         return Stream.of(lastReading.map(at -> at.plus(every.get())), lastFailure.map(at -> at.plus(AFTER_FAILURE)))
                 .flatMap(Optional::stream)
                 .map(due -> Duration.between(report.now(), due))

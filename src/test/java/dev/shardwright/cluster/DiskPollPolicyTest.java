@@ -93,4 +93,12 @@ class DiskPollPolicyTest {
         ElasticCluster paused = scaling("paused: true\n");
         assertThat(until(paused, Answer.of(paused).facts(), 0).orElseThrow()).isGreaterThan(Duration.ofMinutes(59));
     }
+
+    /** Every cluster fails to answer while it forms. */
+    @Test
+    void failureBeforeAReadingDoesNotDelayTheNextOne() {
+        ElasticCluster cluster = scaling("");
+        until(scaling("paused: true\n"), Fixtures.failedPoll(FailureKind.UNREACHABLE), -10);
+        assertThat(until(cluster, Answer.of(cluster).facts(), 0)).contains(Duration.ofSeconds(59));
+    }
 }
