@@ -32,15 +32,20 @@ enum ScriptedStory {
         d.advance(120_000);
         d.bringHostsBack();
     }),
-    /** The user removes a restarted node just when it rejoins the cluster and recovers its shards. */
-    NODE_REMOVED_WHILE_JOINING(spec("master: 1, data: 3"), d -> {
+    /**
+     * The user removes a restarted node just when it rejoins the cluster and recovers its shards. Another removal cannot
+     * start, so the operator already has the sizes of shards, and does not read them first.
+     */
+    NODE_REMOVED_WHILE_JOINING(spec("master: 1, data: 3, datas: 1"), d -> {
         d.settle();
-        d.index(2, 1);
+        d.index(2, 3);
         d.settle();
         d.apply(spec("master: 1, data: 3", "update: {restartTrigger: now}"));
         d.await("data 2 gone", world -> world.member("es-data-2").isEmpty());
         d.await("data 2 back", world -> world.member("es-data-2").isPresent());
         d.apply(spec("master: 1, data: 2", "update: {restartTrigger: now}"));
+        d.advance(60_000);
+        d.apply(spec("master: 1, data: 3, datas: 1", "update: {restartTrigger: now}"));
     }),
     /** The pool of the only master is renamed, and maxSurge does not allow a second master. */
     ONLY_MASTER_RENAMED(spec("master: 1, data: 2", "update: {maxSurge: 0}"), d -> {
