@@ -1,14 +1,19 @@
 package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -92,5 +97,27 @@ class OperatorChecksApiServerTest extends OperatorTest {
                         .filter(condition -> condition.getType().equals(type))
                         .map(Condition::getMessage)
                         .toList();
+    }
+
+    /** No document of Kubernetes promises this, so each supported version is asked. */
+    @Test
+    void applyOfANewObjectCreatesItAndChangesNoExistingOne() {
+        ClientKubernetesApi api = new ClientKubernetesApi(client);
+        assertThat(api.applyNew(configMap("first")).getData()).containsEntry("key", "first");
+
+        assertThatThrownBy(() -> api.applyNew(configMap("second")))
+                .isInstanceOfSatisfying(KubernetesClientException.class, e -> assertThat(e.getCode())
+                        .isEqualTo(409));
+        assertThat(api.read(configMap("")).orElseThrow().getData()).containsEntry("key", "first");
+    }
+
+    private ConfigMap configMap(String value) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName("new")
+                .endMetadata()
+                .addToData("key", value)
+                .build();
     }
 }
