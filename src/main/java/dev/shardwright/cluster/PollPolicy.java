@@ -23,7 +23,6 @@ final class PollPolicy {
             clean = true;
         }
         plan.readsShutdowns().ifPresent(reads -> withoutShutdowns = !reads);
-        // The reading after a change also shows the capacity of the cluster.
         PollMode detailed = plan.needsSizes() || plan.isSettled() ? PollMode.CHANGING : PollMode.RESTARTING;
         if (!withoutShutdowns && plan.bootstrap().isOver() && !plan.isHibernated()) {
             return detailed;

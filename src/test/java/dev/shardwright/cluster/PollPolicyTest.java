@@ -55,4 +55,13 @@ class PollPolicyTest {
                 .extracting(NodePlan::blockedBy)
                 .containsExactly(Optional.of(NodeRule.ClusterStateUnknown));
     }
+
+    @Test
+    void restartEndsWithAReadingOfTheDisks() {
+        PollPolicy policy = new PollPolicy();
+        Scene scene = Scene.running("master 3 master", "data 3 data");
+        assertThat(policy.of(scene.answers(Answer::withoutSizes).plan())).isEqualTo(PollMode.CHANGING);
+        assertThat(policy.of(Scene.running("master 3 master", "data 3 data").plan()))
+                .isEqualTo(PollMode.STEADY);
+    }
 }

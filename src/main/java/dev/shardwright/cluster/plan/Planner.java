@@ -99,8 +99,10 @@ public final class Planner {
                 EvictionRule.down(s));
     }
 
+    /** Only a complete reading ends a change, because it also shows the capacity of the cluster. */
     private static boolean nothingLeftBehind(PlanContext s) {
         return s.facts().isPresent()
+                && s.details().sized()
                 && VotePlanner.marks(s).isEmpty()
                 && s.details().settings().draining().isEmpty()
                 && ShutdownPlanner.ours(s).isEmpty();
