@@ -3,8 +3,7 @@ package dev.shardwright.bench;
 import java.util.Optional;
 
 /**
- * The goals for a number of clusters. Only 50, 200 and 1,000 clusters have
- * goals.
+ * The goals for a number of clusters. Only 50, 200 and 1,000 clusters have goals.
  *
  * @param seconds until all StatefulSets exist
  * @param writes  for each cluster until then

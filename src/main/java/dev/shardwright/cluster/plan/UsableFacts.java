@@ -42,8 +42,8 @@ public final class UsableFacts {
 
     /**
      * Facts of which no part is too old: 20 seconds, and three times as long as it took to read them. That is the time
-     * until the next ones are there: a long poll is followed by a pause of its own length. Changes that the operator makes, and
-     * new pods, make facts unusable at once, whatever their age.
+     * until the next ones are there: a long poll is followed by a pause of its own length. Changes that the operator
+     * makes, and new pods, make facts unusable at once, whatever their age.
      */
     public static Optional<Known> fresh(ElasticsearchFacts facts, Instant now) {
         Duration took = facts.known().flatMap(Known::details).map(Details::took).orElse(Duration.ZERO);
