@@ -67,7 +67,7 @@ class DataTiersTest {
     void clusterThatIsRedWithoutAHotTierIsCorrectedByAddingTheRole(String pools) {
         ScriptRunner.succeeds(withHotTier(ScriptedStory.spec(pools)), SEEDS, d -> {
             d.apply(ScriptedStory.spec(pools));
-            d.advance(300_000);
+            d.settle();
             d.index(".ds-deprecations-000001", 1, Map.of(Index.TIERS, "data_hot"));
             assertThat(d.awaitStalled("HotTierMissing")).contains("no node has the role data_hot");
             d.apply(withHotTier(ScriptedStory.spec(pools, "update: {restartTrigger: now}")));
