@@ -125,7 +125,7 @@ public final class ClusterReadings {
      * Asks only for the health, and says whether something has happened for which a change may wait: a node has joined or
      * left, the status has changed, or shards have begun or ceased to recover or to move. A failure counts too.
      */
-    boolean hasNews(ElasticsearchApi api) {
+    boolean healthChanged(ElasticsearchApi api) {
         Optional<List<Object>> now = api.health().asOptional().map(ClusterReadings::outline);
         return now.isEmpty() || !now.equals(health.map(last -> outline(last.value)));
     }

@@ -47,9 +47,9 @@ final class ElasticsearchReader {
         }
     }
 
-    /** See {@link ClusterReadings#hasNews}. */
-    boolean hasNews(Target target) {
-        return readings.hasNews(connection(target));
+    /** See {@link ClusterReadings#healthChanged}. */
+    boolean healthChanged(Target target) {
+        return readings.healthChanged(connection(target));
     }
 
     /** See {@link ClusterReadings#detailsTook}. */

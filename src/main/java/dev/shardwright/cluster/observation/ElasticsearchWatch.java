@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 /**
  * The polls, steps and facts of one cluster. There is always a next poll while the cluster has an address. Steps run at
  * the beginning of a poll, so the facts that it reads afterwards are valid. If it takes long to read the shards of a
- * large cluster, the next pause is longer. During a change, glances at the health end a pause when there is news.
+ * large cluster, the next pause is longer. During a change, health checks between polls end a pause if the health has changed.
  */
 final class ElasticsearchWatch {
     /** The first poll in STEADY waits up to this long: an operator that starts has to poll all clusters. */
@@ -32,8 +32,8 @@ final class ElasticsearchWatch {
     /** The minimum time between steps. It limits steps that have no effect and are requested again and again. */
     private static final Duration PAUSE_AFTER_STEPS = Duration.ofSeconds(1);
 
-    /** The time between two glances. A node that is back, or a cluster that is green again, is noticed within this time. */
-    private static final Duration GLANCE = Duration.ofMillis(250);
+    /** The time between two health checks. A node that is back, or a cluster that is green again, is noticed within this time. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
     /** A pause is this many times as long as it took to read the details, up to {@link #LONGEST_PAUSE}. */
     private static final int PAUSE_FACTOR = 5;
@@ -57,7 +57,7 @@ final class ElasticsearchWatch {
     private boolean again;
     private boolean ended;
     private Duration lastDetails = Duration.ZERO; // how long it took to read them
-    private Duration restOfPause = Duration.ZERO; // after the next glance; zero if a poll comes next
+    private Duration restOfPause = Duration.ZERO; // after the next health check; zero if a poll comes next
     private List<ElasticsearchStep> lastSteps = List.of();
 
     /** @param onChange called when the meaning of the facts has changed; may be slow */
@@ -129,10 +129,10 @@ final class ElasticsearchWatch {
         schedule(delay, delay);
     }
 
-    /** Schedules a poll, or a glance if the pause is longer than the time until that. */
-    private void schedule(Duration pause, Duration untilGlance) {
+    /** Schedules a poll, or a health check if the pause is longer than the time until that. */
+    private void schedule(Duration pause, Duration untilCheck) {
         if (!polling && !ended && scheduler.isRunning()) {
-            Duration delay = shorter(pause, untilGlance);
+            Duration delay = shorter(pause, untilCheck);
             restOfPause = pause.minus(delay);
             next.ifPresent(future -> future.cancel(false));
             next = Optional.of(scheduler.schedule(delay, this::start));
@@ -140,7 +140,7 @@ final class ElasticsearchWatch {
     }
 
     private void start() {
-        Optional<Target> glance;
+        Optional<Target> toCheck;
         synchronized (this) {
             if (polling || ended) {
                 return;
@@ -149,28 +149,28 @@ final class ElasticsearchWatch {
             // Only steps that are repeated must wait for the end of the pause.
             boolean newSteps =
                     requested.filter(r -> !r.steps().equals(lastSteps)).isPresent();
-            glance = wanted.filter(
+            toCheck = wanted.filter(
                     target -> restOfPause.isPositive() && pollMode.depth().hasDetails() && !newSteps);
         }
-        scheduler.work(() -> glance.ifPresentOrElse(this::glance, this::poll));
+        scheduler.work(() -> toCheck.ifPresentOrElse(this::checkHealth, this::poll));
     }
 
-    private void glance(Target target) {
+    private void checkHealth(Target target) {
         Instant began = clock.instant();
-        boolean news = true;
+        boolean changed = true;
         try {
-            news = reader.hasNews(target);
+            changed = reader.healthChanged(target);
         } finally {
-            afterGlance(news, Duration.between(began, clock.instant()).abs());
+            afterCheck(changed, Duration.between(began, clock.instant()).abs());
         }
     }
 
-    private synchronized void afterGlance(boolean news, Duration took) {
+    private synchronized void afterCheck(boolean changed, Duration took) {
         polling = false;
         Duration rest = restOfPause.minus(took);
-        boolean now = news || again || !rest.isPositive() || (requested.isPresent() && !pausesAfterSteps);
+        boolean now = changed || again || !rest.isPositive() || (requested.isPresent() && !pausesAfterSteps);
         again = false;
-        schedule(now ? Duration.ZERO : rest, longer(GLANCE, took.multipliedBy(PAUSE_FACTOR)));
+        schedule(now ? Duration.ZERO : rest, longer(CHECK_INTERVAL, took.multipliedBy(PAUSE_FACTOR)));
     }
 
     private void poll() {
@@ -230,9 +230,8 @@ final class ElasticsearchWatch {
         pausesAfterSteps = tookSteps;
         if (!hasNothingToPoll(tookSteps)) {
             Duration pause = pause();
-            boolean glances =
-                    pollMode.depth().hasDetails() && read.pollFailure().isEmpty();
-            schedule(pause, glances ? longer(GLANCE, lastDetails) : pause);
+            boolean checks = pollMode.depth().hasDetails() && read.pollFailure().isEmpty();
+            schedule(pause, checks ? longer(CHECK_INTERVAL, lastDetails) : pause);
         }
         again = false;
         return changed;

@@ -18,4 +18,10 @@ public final class MalformedAnswerException extends RuntimeException {
             throw new MalformedAnswerException(otherwise);
         }
     }
+
+    public static void requireOfIndex(String index, boolean holds, String otherwise) {
+        if (!holds) {
+            throw new MalformedAnswerException(inIndex(index) + otherwise);
+        }
+    }
 }

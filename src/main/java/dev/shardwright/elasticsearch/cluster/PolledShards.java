@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.requireOfIndex;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * The routing table of a whole cluster. One copy that is not valid fails the table, because its node would look emptier
- * than it is. The table is read token by token: as records, 50,000 copies need ten times the memory until they are converted.
+ * than it is. The table is read token by token, so that each copy is in memory only once.
  *
  * @param indices the copies of each index, with the IDs of their nodes in place of the names
  */
@@ -66,14 +68,8 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
             return id;
         }
         Optional<String> name = names.getOrDefault(id.get(), Optional.empty());
-        require(index, name.isPresent(), "the node of a shard is not in the list of nodes");
+        requireOfIndex(index, name.isPresent(), "the node of a shard is not in the list of nodes");
         return name;
-    }
-
-    private static void require(String index, boolean holds, String otherwise) {
-        if (!holds) {
-            throw new MalformedAnswerException(MalformedAnswerException.inIndex(index) + otherwise);
-        }
     }
 
     static final class Reader extends JsonDeserializer<PolledShards> {
@@ -109,7 +105,7 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
         private List<ShardCopy> index(String index) throws IOException {
             List<ShardCopy> copies = new ArrayList<>();
             boolean found = within("shards", number -> shard(index, number, copies));
-            require(index, found && !copies.isEmpty(), "it has no shards");
+            requireOfIndex(index, found && !copies.isEmpty(), "it has no shards");
             return copies;
         }
 
@@ -134,8 +130,8 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
 
         private void shard(String index, String key, List<ShardCopy> copies) throws IOException {
             int number = number(key);
-            require(index, number >= 0, "a shard has no number");
-            require(
+            requireOfIndex(index, number >= 0, "a shard has no number");
+            requireOfIndex(
                     index,
                     json.isExpectedStartArrayToken() && json.nextToken() != JsonToken.END_ARRAY,
                     "a shard has no copies");
@@ -154,7 +150,7 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
         }
 
         private ShardCopy copy(String index, int shard) throws IOException {
-            require(index, json.isExpectedStartObjectToken(), "a copy of a shard has the wrong type");
+            requireOfIndex(index, json.isExpectedStartObjectToken(), "a copy of a shard has the wrong type");
             State state = null;
             JsonToken primary = JsonToken.VALUE_NULL;
             Optional<String> node = Optional.empty();
@@ -178,14 +174,15 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                 }
                 json.skipChildren();
             }
-            require(index, state != null, "the state of a shard is missing or not known");
-            require(index, primary.isBoolean(), "it is not known whether a shard is a primary");
-            require(index, hasNode && hasTarget, "the node of a shard is missing");
-            require(
+            requireOfIndex(index, state != null, "the state of a shard is missing or not known");
+            requireOfIndex(index, primary.isBoolean(), "it is not known whether a shard is a primary");
+            requireOfIndex(index, hasNode && hasTarget, "the node of a shard is missing");
+            requireOfIndex(
                     index,
                     node.isPresent() == (state != State.UNASSIGNED),
                     "a shard and its node contradict each other");
-            require(index, state != State.RELOCATING || target.isPresent(), "a relocating shard has no target node");
+            requireOfIndex(
+                    index, state != State.RELOCATING || target.isPresent(), "a relocating shard has no target node");
             return new ShardCopy(index, shard, primary == JsonToken.VALUE_TRUE, state, node, target, Optional.empty());
         }
 

@@ -1,7 +1,8 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.requireOfIndex;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.cluster.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
@@ -31,16 +32,10 @@ public record RoutingTable(Map<String, Index> indices) {
     record UnassignedInfo(
             String reason, Optional<JsonNode> details, Optional<Integer> failedAttempts, String allocationStatus) {}
 
-    private static void require(String index, boolean holds, String otherwise) {
-        if (!holds) {
-            throw new MalformedAnswerException(MalformedAnswerException.inIndex(index) + otherwise);
-        }
-    }
-
     public IndexShards shardsOf(String index) {
         List<IndexShards.Copy> copies = new ArrayList<>();
         for (Copy copy : copiesOf(index)) {
-            require(
+            requireOfIndex(
                     index,
                     copy.state != State.UNASSIGNED || copy.unassignedInfo.isPresent(),
                     "the reason of an unassigned shard is missing");
@@ -56,7 +51,7 @@ public record RoutingTable(Map<String, Index> indices) {
                     copy.recoverySource.flatMap(
                             json -> ShardRecovery.source(json.path("type").textValue(), json))));
         }
-        require(
+        requireOfIndex(
                 index,
                 indices.get(index).shards.values().stream()
                         .allMatch(shard -> shard.stream().filter(Copy::primary).count() == 1),
@@ -66,12 +61,13 @@ public record RoutingTable(Map<String, Index> indices) {
     }
 
     private List<Copy> copiesOf(String index) {
-        require(index, indices.containsKey(index) && !indices.get(index).shards.isEmpty(), "it has no shards");
+        requireOfIndex(
+                index, indices.containsKey(index) && !indices.get(index).shards.isEmpty(), "it has no shards");
         List<Copy> copies = new ArrayList<>();
         indices.get(index).shards.forEach((number, shard) -> {
-            require(index, !shard.isEmpty(), "a shard has no copies");
+            requireOfIndex(index, !shard.isEmpty(), "a shard has no copies");
             for (Copy copy : shard) {
-                require(
+                requireOfIndex(
                         index,
                         copy.index.equals(index) && Integer.toString(copy.shard).equals(number),
                         "a shard is listed under another one");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class WaitingForNodesTest {
     private static final ResourceID ES = new ResourceID("es", "ns");
     private static final Target TARGET = new Target(List.of(), false, "op", "pw", List.of(), Optional.empty());
-    private static final Duration GLANCE = Duration.ofMillis(250);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final VirtualClock time = new VirtualClock();
@@ -95,10 +95,10 @@ class WaitingForNodesTest {
     }
 
     @Test
-    void nodeThatLeavesOrJoinsIsNoticedAtTheNextGlance() {
+    void nodeThatLeavesOrJoinsIsNoticedAtTheNextHealthCheck() {
         fake.nodes = fake.nodes.subList(1, 2);
         fake.stateVersion = Optional.of("second");
-        time.advance(GLANCE);
+        time.advance(CHECK_INTERVAL);
         assertThat(known().nodes()).hasSize(1);
     }
 
@@ -115,17 +115,17 @@ class WaitingForNodesTest {
         assertThat(fake.count("state")).isEqualTo(10);
 
         fake.initializingShards = 0;
-        time.advance(GLANCE);
+        time.advance(CHECK_INTERVAL);
         assertThat(fake.count("state")).isEqualTo(11);
     }
 
     @Test
-    void otherStepsFollowAtTheNextGlanceAndTheSameOnesAfterASecond() {
+    void otherStepsFollowAtTheNextHealthCheckAndTheSameOnesAfterASecond() {
         List<ElasticsearchStep> register = List.of(new RegisterRestart("id-d-0", "test"));
         monitor.request(ES, List.of(new ForgetShutdown("id-m-0")));
         time.advance(Duration.ZERO);
         monitor.request(ES, register);
-        time.advance(GLANCE);
+        time.advance(CHECK_INTERVAL);
         assertThat(fake.count("register")).isEqualTo(1);
 
         monitor.request(ES, register);
@@ -136,9 +136,9 @@ class WaitingForNodesTest {
     }
 
     @Test
-    void clusterThatDoesNotAnswerGetsNoGlances() {
+    void clusterThatDoesNotAnswerGetsNoHealthChecks() {
         fake.failure = Optional.of(FailureKind.UNREACHABLE);
-        time.advance(GLANCE);
+        time.advance(CHECK_INTERVAL);
         fake.requests.clear();
         time.advance(SECOND.multipliedBy(5));
         assertThat(fake.requests).hasSize(5);
