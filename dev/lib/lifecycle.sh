@@ -12,13 +12,24 @@ healthy() {
   for i in $(seq "$(nodes)"); do node_ready "$i" || return 1; done
 }
 
+# Prints the images with which the nodes start, one file a line. Each Elasticsearch takes a minute to load.
+first_images() {
+  local name
+  if [ -z "${PRELOAD:-}" ]; then
+    printf '%s\n' "$IMAGES"/*.tar
+  else
+    for name in $PRELOAD; do echo "$IMAGES/$name.tar"; done
+  fi
+}
+
 up() {
-  local want=${NODES:-$(nodes)} i job jobs=()
+  local want=${NODES:-$(nodes)} i job jobs=() images
   [ "$want" -gt 0 ] || want=3
   [ "$want" -le 9 ] || die "NODES can be at most 9"
   [ "$(nodes)" = 0 ] || [ "$(nodes)" = "$want" ] || die "the cluster has $(nodes) nodes, not $want: run dev/cluster down first"
   if healthy; then
-    load "$IMAGES"/*.tar
+    mapfile -t images < <(first_images)
+    load "${images[@]}"
     say "the cluster already runs: $(nodes) nodes; export KUBECONFIG=$ADMIN_CONFIG"
     return 0
   fi
@@ -28,6 +39,7 @@ up() {
   install_packages "$RUN_PACKAGES"
   build
   build_images
+  mapfile -t images < <(first_images)
 
   mkdir -p "$STATE" "$RUN"
   remember_host
@@ -42,14 +54,14 @@ up() {
   for i in $(seq "$want"); do wait_for 60 "containerd of node-$i" containerd_answers "$i"; done
   say "started containerd on $want nodes"
   for i in $(seq "$want"); do
-    load_on "$i" "$IMAGES"/*.tar &
+    load_on "$i" "${images[@]}" &
     jobs+=($!)
   done
   control_plane_up
   say "started the control plane"
   for i in $(seq "$want"); do kubelet_up "$i"; done
   for job in "${jobs[@]}"; do wait "$job" || die "an image could not be loaded"; done
-  say "loaded images: $(cd "$IMAGES" && echo ./*.tar | sed 's|\./||g; s|\.tar||g')"
+  say "loaded images: $(basename -s .tar "${images[@]}" | paste -sd ' ')"
   for i in $(seq "$want"); do wait_for 120 "node-$i to be ready" node_ready "$i"; done
   wait_for 60 "the name service" dns_ready
   wait_for 60 "the default service account" kubectl get serviceaccount default

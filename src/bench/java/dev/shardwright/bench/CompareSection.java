@@ -60,7 +60,7 @@ final class CompareSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.fresh()) {
+        try (Installation installation = Installation.withoutElasticsearch()) {
             installation.operator().scale(0);
             compare(installation, "start", CompareSection::starts);
             compare(installation, "reconciles", CompareSection::reconciles);

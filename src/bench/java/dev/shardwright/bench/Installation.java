@@ -23,7 +23,17 @@ final class Installation implements AutoCloseable {
 
     /** Creates a new installation, without leftovers of earlier sections. */
     static Installation fresh() {
+        run("dev/bench", "fresh", "elasticsearch");
+        return connect();
+    }
+
+    /** The same without the image of Elasticsearch, which takes most of the time. */
+    static Installation withoutElasticsearch() {
         run("dev/bench", "fresh");
+        return connect();
+    }
+
+    private static Installation connect() {
         Installation installation = new Installation();
         if (!installation.audit().available()) {
             installation.close();

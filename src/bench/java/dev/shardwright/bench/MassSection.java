@@ -43,7 +43,7 @@ final class MassSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.fresh()) {
+        try (Installation installation = Installation.withoutElasticsearch()) {
             Fleet fleet = Fleet.unschedulable(installation.namespace("mass"), clusters);
             formation(installation, fleet);
             idle(installation);

@@ -31,7 +31,7 @@ final class PassesSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.fresh();
+        try (Installation installation = Installation.withoutElasticsearch();
                 TestNamespace namespace = installation.namespace("reconciles");
                 SimulatedClusters clusters = new SimulatedClusters(namespace);
                 ReconcileRecording reconciles = ReconcileRecording.of(installation)) {

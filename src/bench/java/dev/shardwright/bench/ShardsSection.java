@@ -56,7 +56,7 @@ final class ShardsSection implements Section {
 
     private List<Line> measure(int indices) {
         lines.clear();
-        try (Installation installation = Installation.fresh();
+        try (Installation installation = Installation.withoutElasticsearch();
                 TestNamespace namespace = installation.namespace("shards");
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             OperatorProcess operator = installation.process();

@@ -30,7 +30,7 @@ final class StartSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.fresh();
+        try (Installation installation = Installation.withoutElasticsearch();
                 TestNamespace namespace = installation.namespace("start")) {
             installation.operator().scale(0);
             List<Start> deployed = new ArrayList<>();

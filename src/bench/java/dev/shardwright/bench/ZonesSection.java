@@ -44,7 +44,7 @@ final class ZonesSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.fresh();
+        try (Installation installation = Installation.withoutElasticsearch();
                 TestNamespace namespace = installation.namespace("zones");
                 SimulatedZones hosts = new SimulatedZones(installation.client());
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
