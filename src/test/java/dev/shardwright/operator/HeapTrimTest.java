@@ -29,9 +29,7 @@ class HeapTrimTest {
         trim.check();
         committed = 58 * MEBI;
         trim.check();
-        assertThat(collections)
-                .as("the heap grew by less than 10 % plus 4 MiB")
-                .isOne();
+        assertThat(collections).as("the heap grew by less than 10 % plus 4 MiB").isOne();
         committed = 60 * MEBI;
         trim.check();
         assertThat(collections).isEqualTo(2);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class AutoscalingTest {
     private static final ClusterManifest ONE = replicas(ClusterManifest.load("small"), "data", 1);
-    private static final String MANY_SHARDS = "{\"settings\":{\"number_of_shards\":24,\"number_of_replicas\":0}}";
+    private static final String MANY_SHARDS = "{\"settings\":{\"number_of_shards\":36,\"number_of_replicas\":0}}";
 
     @BeforeEach
     void ready(Operator operator) {
@@ -44,10 +44,11 @@ class AutoscalingTest {
     @DisplayName("more shards than one node should hold: 1 -> 2 nodes, fewer again: 2 -> 1, no document lost")
     void nodes(TestNamespaces namespaces, Figures figures) {
         // Scale by shard count. Disk usage is not meaningful here, because all nodes share the disk of the host.
+        // The indices that the monitor adds have about 11 shards on each node.
         ClusterManifest scaling = ONE.putInPool(
                 "data",
                 "autoscaling",
-                "{minReplicas: 1, maxReplicas: 2, diskPercent: 95, shardsPerNode: 20, scaleUpCooldown: 10s,"
+                "{minReplicas: 1, maxReplicas: 2, diskPercent: 95, shardsPerNode: 40, scaleUpCooldown: 10s,"
                         + " scaleDownCooldown: 30s}");
         Cluster cluster = namespaces.open("auto-nodes").apply(scaling).awaitGreen();
 
@@ -55,6 +56,9 @@ class AutoscalingTest {
             cluster.elastic().send("PUT", "/many", MANY_SHARDS);
             awaitDataNodes(cluster, 2);
             assertThat(events(cluster)).contains("ScaledUp");
+            assertThat(entry(cluster).orElseThrow().diskPercent())
+                    .as("a node is removed only below this usage of the host's disk, in percent")
+                    .isLessThan(80);
 
             cluster.elastic().send("DELETE", "/many", null);
             awaitDataNodes(cluster, 1);
