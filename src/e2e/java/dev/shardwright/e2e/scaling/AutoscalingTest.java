@@ -112,9 +112,10 @@ class AutoscalingTest {
                 () -> progress(cluster),
                 () -> cluster.pods("data").size() == nodes
                         && entry(cluster).filter(e -> e.replicas() == nodes).isPresent()
+                        // The status that records a new size is still that of the nodes before.
+                        && cluster.elastic().nodes().size() == nodes + 1
                         && cluster.isSettled());
         assertThat(podNames(cluster)).hasSize(nodes + 1);
-        assertThat(cluster.elastic().nodes()).hasSize(nodes + 1);
     }
 
     private static Optional<AutoscalingStatus> entry(Cluster cluster) {
