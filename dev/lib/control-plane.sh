@@ -26,7 +26,7 @@ control_plane_up() {
   start kube-controller-manager "$kube/kube-controller-manager" --kubeconfig "$config/kube-controller-manager" \
     --service-account-private-key-file "$pki/sa.key" --root-ca-file "$pki/ca.crt" --use-service-account-credentials \
     --cluster-signing-cert-file "$pki/ca.crt" --cluster-signing-key-file "$pki/ca.key" --leader-elect=false \
-    --node-monitor-grace-period 30s --bind-address 127.0.0.1 --profiling=false
+    --kube-api-qps "${CONTROLLER_QPS:-20}" --node-monitor-grace-period 30s --bind-address 127.0.0.1 --profiling=false
   start kube-scheduler "$kube/kube-scheduler" --kubeconfig "$config/kube-scheduler" --leader-elect=false --bind-address 127.0.0.1 --profiling=false
   # kube-proxy does not change the host's connection tracking or the loopback network.
   start kube-proxy "$kube/kube-proxy" --kubeconfig "$config/kube-proxy" --hostname-override "$(proxy_node)" --proxy-mode iptables --iptables-localhost-nodeports=false \

@@ -15,13 +15,13 @@ enum BenchSetting {
     /** Seconds without a write after which clusters count as settled. */
     QUIET("bench.quiet", 30),
     /** Seconds for which idle clusters with unschedulable pods are measured. */
-    IDLE("bench.idle", 300),
+    IDLE("bench.idle", 60),
     /** With at least this number of clusters, the benchmark also restarts the operator and edits specs. */
     LARGE("bench.large", 1000),
     /** Seconds of spec edits, with one edit per second. */
-    EDITS("bench.edits", 600),
+    EDITS("bench.edits", 300),
     /** Seconds that each measurement of reconciles lasts. */
-    ROUND("bench.round", 30),
+    ROUND("bench.round", 20),
     /** Rounds with and without a cluster that hangs. */
     ROUNDS("bench.rounds", 5),
     /** The maximum number of clusters with a simulated Elasticsearch. */

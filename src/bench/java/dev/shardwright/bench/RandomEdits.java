@@ -20,7 +20,7 @@ final class RandomEdits {
     private static final String KEYS = "keys";
     private static final long SEED = 7;
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
-    /** Fractions of the total time. With ten minutes, early is minutes 2 to 4, and late is the last three minutes. */
+    /** Fractions of the total time. Early is the third and fourth tenth, and late is the last three tenths. */
     private static final double EARLY_FROM = 0.2;
 
     private static final double EARLY_TO = 0.4;
