@@ -26,6 +26,8 @@ public final class Main {
     }
 
     private static void start() {
+        // Quarkus sets this only after its first use of a logger. Some libraries would then ignore the log format.
+        System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
         try {
             HttpProxies.of(System.getenv(), ClusterDomain.current().name()).install();
         } catch (IllegalArgumentException e) {
