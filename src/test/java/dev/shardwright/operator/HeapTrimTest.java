@@ -27,10 +27,12 @@ class HeapTrimTest {
     @Test
     void collectsAgainWhenTheHeapHasGrown() {
         trim.check();
-        committed = 58 * MEBI;
+        committed = 65 * MEBI;
         trim.check();
-        assertThat(collections).as("the heap grew by less than 10 % plus 4 MiB").isOne();
-        committed = 60 * MEBI;
+        assertThat(collections)
+                .as("the heap grew by less than 10 % plus 12 MiB")
+                .isOne();
+        committed = 70 * MEBI;
         trim.check();
         assertThat(collections).isEqualTo(2);
     }
