@@ -33,15 +33,24 @@ public final class ObjectEvents {
     /** These warnings are by far the most frequent ones, and the status of the pod says the same. */
     private static final List<String> IN_POD_STATUS = List.of("Unhealthy", "BackOff", "Failed", "FailedScheduling");
 
+    /** The claim only waits for its pod. Kubernetes repeats these every 15 seconds, and each would cause a reconcile. */
+    private static final List<String> WAITING_FOR_POD = List.of("WaitForFirstConsumer", "WaitForPodScheduled");
+
     private final InformerEventSource<Event, ElasticCluster> ofPods;
     private final InformerEventSource<Event, ElasticCluster> ofClaims;
 
     /** Creates the caches; the framework starts them. */
     public ObjectEvents(EventSourceContext<ElasticCluster> context, ChildCaches caches) {
         List<FieldSelector.Field> warnings = new ArrayList<>(List.of(new FieldSelector.Field("type", "Warning")));
-        IN_POD_STATUS.forEach(reason -> warnings.add(new FieldSelector.Field("reason", reason, true)));
+        warnings.addAll(without(IN_POD_STATUS));
         ofPods = source(Pod.class, warnings, context, caches);
-        ofClaims = source(PersistentVolumeClaim.class, List.of(), context, caches);
+        ofClaims = source(PersistentVolumeClaim.class, without(WAITING_FOR_POD), context, caches);
+    }
+
+    private static List<FieldSelector.Field> without(List<String> reasons) {
+        return reasons.stream()
+                .map(reason -> new FieldSelector.Field("reason", reason, true))
+                .toList();
     }
 
     public List<EventSource<?, ElasticCluster>> sources() {
