@@ -2,6 +2,7 @@ package dev.shardwright.operator;
 
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.OperatorSettings;
+import dev.shardwright.kubernetes.reconcile.ControllerStop;
 import dev.shardwright.kubernetes.reconcile.RunningReconciles;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -11,7 +12,6 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
-import io.javaoperatorsdk.operator.processing.Controller;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -24,8 +24,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -124,23 +122,19 @@ public class Leadership {
             ConnectionPool connections)
             throws Exception {
         stopping = true;
-        List<Controller<?>> controllers = new ArrayList<>();
-        operator.getRegisteredControllers().forEach(c -> controllers.add((Controller<?>) c));
-        controllers.forEach(Controller::stop);
-        ended = reconciles.awaitEnd(RECONCILES_TIMEOUT);
-        for (Controller<?> controller : controllers) {
-            if (controller.getReconciler() instanceof AutoCloseable worker) {
-                worker.close();
-            }
+        if (!ControllerStop.stop(operator, reconciles, RECONCILES_TIMEOUT)) {
+            // It may still write, so the lease must expire.
+            LOG.error("a reconcile is still running: the lease is not released, and the operator exits immediately");
+            halt();
         }
+        ended = true;
         connections.close();
     }
 
-    /** If a reconcile has not ended, it may still write. Then the lease is not released, and expires. */
-    void release(@Observes @Priority(AFTER_THE_FRAMEWORK) ShutdownEvent event, RunningReconciles reconciles) {
-        if (!ended || !reconciles.none()) {
-            LOG.warn("a reconcile is still running: the lease is not released, and the next leader must wait until"
-                    + " it expires");
+    void release(@Observes @Priority(AFTER_THE_FRAMEWORK) ShutdownEvent event) {
+        if (!ended) {
+            LOG.warn("the work could not be ended: the lease is not released, and the next leader must wait until it"
+                    + " expires");
             return;
         }
         try {
@@ -201,11 +195,7 @@ public class Leadership {
         if (ended) {
             return;
         }
-        if (stopping) {
-            LOG.error("a reconcile is still running: the lease is not released, and the operator exits immediately");
-        } else {
-            LOG.error("the lease is lost and another operator may become leader: the operator exits immediately");
-        }
+        LOG.error("the lease is lost and another operator may become leader: the operator exits immediately");
         halt();
     }
 

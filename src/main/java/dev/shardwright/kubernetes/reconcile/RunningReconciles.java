@@ -12,8 +12,13 @@ public final class RunningReconciles implements Metrics {
     /** A set and not a counter, because the framework also reports the end of reconciles that never started. */
     private final Set<Thread> running = new HashSet<>();
 
+    private boolean stopping;
+
     @Override
     public synchronized void reconciliationExecutionStarted(HasMetadata resource, Map<String, Object> metadata) {
+        if (stopping) {
+            throw new IllegalStateException("the operator stops, and starts no reconcile");
+        }
         running.add(Thread.currentThread());
     }
 
@@ -33,8 +38,9 @@ public final class RunningReconciles implements Metrics {
         }
     }
 
-    public synchronized boolean none() {
-        return running.isEmpty();
+    /** A reconcile can be just past the framework's last check when its controller stops. It must not begin either. */
+    synchronized void refuseNew() {
+        stopping = true;
     }
 
     /** Waits until no reconcile is in progress. Returns false if there still is one after this time. */

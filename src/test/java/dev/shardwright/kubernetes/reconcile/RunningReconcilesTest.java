@@ -24,7 +24,6 @@ class RunningReconcilesTest {
     @Test
     void waitsForRunningReconciles() throws InterruptedException {
         begin();
-        assertThat(reconciles.none()).isFalse();
         assertThat(reconciles.awaitEnd(Duration.ofMillis(20))).isFalse();
         end();
         assertThat(reconciles.awaitEnd(Duration.ofMinutes(1))).isTrue();
@@ -47,6 +46,13 @@ class RunningReconcilesTest {
         await().atMost(Duration.ofMinutes(1)).until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
         end();
         assertThat(ended).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
+    }
+
+    @Test
+    void noReconcileBeginsAfterTheStop() throws InterruptedException {
+        reconciles.refuseNew();
+        assertThatThrownBy(this::begin).hasMessageContaining("the operator stops");
+        assertThat(reconciles.awaitEnd(Duration.ZERO)).isTrue();
     }
 
     @Test
