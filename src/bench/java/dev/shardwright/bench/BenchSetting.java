@@ -4,7 +4,9 @@ import java.time.Duration;
 
 /** Durations and repetitions of the measurements. Use the system properties for a shorter run during development. */
 enum BenchSetting {
-    /** Pairs of runs in the sections one and content: one run with the operator, and one without. */
+    /** Pairs of new clusters in the section one: one formed by the operator, and one by hand. */
+    FORMATIONS("bench.formations", 5),
+    /** Pairs of runs in the section content: one run with the operator, and one without. */
     PAIRS("bench.pairs", 2),
     /** Pairs of rolling restarts in the section changes. */
     RESTARTS("bench.restarts", 5),
