@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /** Durations and repetitions of the measurements. Use the system properties for a shorter run during development. */
 enum BenchSetting {
-    /** Pairs of new clusters in the section one: one formed by the operator, and one by hand. */
-    FORMATIONS("bench.formations", 5),
-    /** Pairs of runs in the section content: one run with the operator, and one without. */
+    /** Pairs of new clusters in the section one: one created by the operator, and one by hand. */
+    CLUSTER_PAIRS("bench.pairs", 5),
+    /** Pairs of runs in the section content, with and without the operator. The property sets both numbers. */
     PAIRS("bench.pairs", 2),
     /** Pairs of rolling restarts in the section changes. */
     RESTARTS("bench.restarts", 5),

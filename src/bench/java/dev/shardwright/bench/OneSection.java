@@ -44,7 +44,7 @@ final class OneSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh()) {
-            int pairs = BenchSetting.FORMATIONS.number();
+            int pairs = BenchSetting.CLUSTER_PAIRS.number();
             Pairs times = Pairs.measure(
                     pairs, () -> ours(installation, reads.size() == pairs - 1), () -> byHand(installation));
             List<Line> lines = new ArrayList<>(
