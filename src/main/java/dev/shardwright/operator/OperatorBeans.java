@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.json.ClientJson;
 import dev.shardwright.kubernetes.reconcile.RunningReconciles;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
@@ -12,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.kubernetes.client.KubernetesClientObjectMapper;
 import io.quarkus.kubernetes.client.KubernetesClientObjectMapperCustomizer;
 import io.quarkus.kubernetes.client.KubernetesResources;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
@@ -57,6 +61,19 @@ public class OperatorBeans {
     KubernetesSerialization serialization(
             @KubernetesClientObjectMapper ObjectMapper mapper, @KubernetesResources Class[] kinds) {
         return ClientJson.serialization(mapper, kinds);
+    }
+
+    @Produces
+    @Singleton
+    KubernetesClient client(KubernetesSerialization serialization, Config config) {
+        return new SeparateLeaseClient(new KubernetesClientBuilder()
+                .withKubernetesSerialization(serialization)
+                .withConfig(config)
+                .build());
+    }
+
+    void close(@Disposes KubernetesClient client) {
+        client.close();
     }
 
     /** Typed, because the framework would otherwise use this bean as an additional metrics implementation. */
