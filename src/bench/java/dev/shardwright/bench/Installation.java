@@ -96,6 +96,7 @@ final class Installation implements AutoCloseable {
     /** Deletes the namespaces only if the Kubernetes cluster is kept. Otherwise they are deleted with it. */
     @Override
     public void close() {
+        EndedProcesses.print(client(), operator());
         if (System.getenv("BENCH_KEEP") != null) {
             Console.print("  deleting the namespaces");
             namespaces.close();
