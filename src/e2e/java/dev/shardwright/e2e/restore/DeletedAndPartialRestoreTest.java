@@ -19,6 +19,8 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Test;
 class DeletedAndPartialRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
+    private static final int DOCUMENTS = 20;
     private static final String RENAMED = "rename: {pattern: (.+), replacement: %s-$1}\n";
 
     @Test
@@ -88,13 +91,7 @@ class DeletedAndPartialRestoreTest {
     /** One of two shards is unassigned, so the snapshot does not contain it. */
     private static void partial(Resources resources, Elastic api) {
         api.index("whole", 100);
-        api.send("PUT", "/half?wait_for_active_shards=0", """
-                {"settings": {"number_of_shards": 2, "number_of_replicas": 0,
-                  "routing.allocation.total_shards_per_node": 1}}""");
-        String documents = IntStream.range(0, 20)
-                .mapToObj(i -> "{\"index\":{\"_id\":\"" + i + "\"}}\n{\"n\":" + i + "}\n")
-                .collect(Collectors.joining());
-        api.send("POST", "/half/_bulk?timeout=1s&refresh=true", documents); // the documents for one shard fail
+        List<String> written = fillOneOfTwoShards(api, "half");
         resources.apply("Snapshot", "partial", """
                 repositoryRef: {name: backups}
                 indices: [half, whole]
@@ -119,7 +116,35 @@ class DeletedAndPartialRestoreTest {
                         .await(Restore.class, "both", "Succeeded", "True", "PartlyVerified", SOON)
                         .getMessage())
                 .contains("100 documents in 1 indices", "c-half (the snapshot lacks shard");
-        assertThat(api.count("c-half")).isBetween(1L, 19L);
+        assertThat(api.count("c-half")).isEqualTo(written.size());
+        assertThat(api.get("/c-half/_search?size=" + DOCUMENTS).findValuesAsText("_id"))
+                .containsExactlyInAnyOrderElementsOf(written);
+    }
+
+    /**
+     * Returns the ids that were written. The short timeout ends the writes to the unassigned shard. It also limits the
+     * wait for the other shard and for a dynamic mapping, so both are there before the write.
+     */
+    private static List<String> fillOneOfTwoShards(Elastic api, String index) {
+        api.send("PUT", "/" + index + "?wait_for_active_shards=0", """
+                {"settings": {"number_of_shards": 2, "number_of_replicas": 0,
+                  "routing.allocation.total_shards_per_node": 1},
+                 "mappings": {"properties": {"n": {"type": "long"}}}}""");
+        Supplier<JsonNode> health = () -> api.get("/_cluster/health/" + index);
+        Waiting.until(
+                "one started shard of " + index,
+                SOON,
+                () -> health.get().toString(),
+                () -> health.get().path("active_primary_shards").asInt() == 1);
+        String documents = IntStream.range(0, DOCUMENTS)
+                .mapToObj(i -> "{\"index\":{\"_id\":\"" + i + "\"}}\n{\"n\":" + i + "}\n")
+                .collect(Collectors.joining());
+        JsonNode answer = api.send("POST", "/" + index + "/_bulk?timeout=1s", documents);
+        List<String> written = answer.findParents("result").stream()
+                .map(item -> item.path("_id").asText())
+                .toList();
+        assertThat(written).as("the documents that were written: %s", answer).hasSizeBetween(1, DOCUMENTS - 1);
+        return written;
     }
 
     private static String settings(Elastic api, String index) {
