@@ -100,7 +100,7 @@ record ClusterCredentials(
 
     private Set<OperatorRole> operatorRoles(ElasticCluster cluster, RepositoryNeeds repositories) {
         Set<OperatorRole> roles = EnumSet.noneOf(OperatorRole.class);
-        if (repositories.any() || references.hasLifecycles(cluster)) {
+        if (repositories.any() || references.hasLifecycles(cluster) || references.hasRunningRestores(cluster)) {
             roles.add(OperatorRole.SNAPSHOTS);
         }
         if (references.hasContents(cluster)) {

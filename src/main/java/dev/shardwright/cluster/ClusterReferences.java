@@ -21,6 +21,7 @@ final class ClusterReferences {
     private final ClusterResources<Kibana> kibanas;
     private final ClusterResources<IndexLifecycle> lifecycles;
     private final ClusterResources<ClusterContent> contents;
+    private final RunningRestores restores;
 
     /** Creates the caches; the framework starts them. */
     ClusterReferences(EventSourceContext<ElasticCluster> context) {
@@ -28,6 +29,7 @@ final class ClusterReferences {
         kibanas = new ClusterResources<>(Kibana.class, context);
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
         contents = new ClusterResources<>(ClusterContent.class, context, ClusterReferences::removeBodies);
+        restores = new RunningRestores(context);
     }
 
     /** They can have 1 MB, and need much more as objects. */
@@ -40,7 +42,8 @@ final class ClusterReferences {
     }
 
     List<EventSource<?, ElasticCluster>> sources() {
-        return List.of(repositories.source(), kibanas.source(), lifecycles.source(), contents.source());
+        return List.of(
+                repositories.source(), kibanas.source(), lifecycles.source(), contents.source(), restores.source());
     }
 
     /** By priority. */
@@ -54,6 +57,10 @@ final class ClusterReferences {
 
     boolean hasLifecycles(ElasticCluster cluster) {
         return !lifecycles.of(cluster).isEmpty();
+    }
+
+    boolean hasRunningRestores(ElasticCluster cluster) {
+        return restores.anyIn(cluster);
     }
 
     /** One that is being deleted counts, because its objects may have to be removed. */

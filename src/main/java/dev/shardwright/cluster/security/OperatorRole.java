@@ -2,7 +2,7 @@ package dev.shardwright.cluster.security;
 
 /** The further roles of the operator's own user. It has each only while a resource of the cluster needs it. */
 public enum OperatorRole {
-    /** For SnapshotRepositories and IndexLifecycles: count documents, and restore and change indices. */
+    /** For SnapshotRepositories, running Restores and IndexLifecycles: count documents, and restore and change indices. */
     SNAPSHOTS("shardwright_snapshots", """
             indices:
             - names: ['*']

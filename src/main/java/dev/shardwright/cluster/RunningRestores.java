@@ -1,0 +1,69 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.RestoreStatusBuilder;
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The Restores that have changed a cluster and have not ended. They must verify the indices and set their settings back,
+ * also if their SnapshotRepository was deleted.
+ */
+final class RunningRestores {
+    private final InformerEventSource<Restore, ElasticCluster> source;
+
+    /** Creates the cache; the framework starts it. */
+    RunningRestores(EventSourceContext<ElasticCluster> context) {
+        source = new InformerEventSource<>(
+                InformerConfigurations.on(Restore.class, ElasticCluster.class, RunningRestores::trim)
+                        .withSecondaryToPrimaryMapper(RunningRestores::cluster)
+                        .withOnUpdateFilter((after, before) -> !runsIn(after).equals(runsIn(before)))
+                        .build(),
+                context);
+    }
+
+    EventSource<?, ElasticCluster> source() {
+        return source;
+    }
+
+    boolean anyIn(ElasticCluster cluster) {
+        Optional<String> name = Optional.of(cluster.getMetadata().getName());
+        return source.getSecondaryResources(cluster).stream()
+                .map(RunningRestores::runsIn)
+                .anyMatch(name::equals);
+    }
+
+    /** The name of the ElasticCluster, or the URL of an external cluster; empty before the start and after the end. */
+    private static Optional<String> runsIn(Restore restore) {
+        return Optional.ofNullable(restore.getStatus())
+                .filter(status -> status.startedAt() != null && status.finishedAt() == null)
+                .map(RestoreStatus::cluster);
+    }
+
+    /** Also for a Restore that has ended, because its end must cause a reconcile of the cluster. */
+    private static Set<ResourceID> cluster(Restore restore) {
+        return Optional.ofNullable(restore.getStatus()).map(RestoreStatus::cluster).stream()
+                .map(name -> new ResourceID(name, restore.getMetadata().getNamespace()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The record in the status lists every restored index. */
+    private static void trim(Restore restore) {
+        RestoreStatus status = restore.getStatus();
+        if (status != null) {
+            restore.setStatus(RestoreStatusBuilder.builder()
+                    .cluster(status.cluster())
+                    .startedAt(status.startedAt())
+                    .finishedAt(status.finishedAt())
+                    .build());
+        }
+    }
+}
