@@ -85,6 +85,11 @@ public record Registration(String name, String type, Map<String, String> setting
                 && (sent || found.settings().equals(settings));
     }
 
+    /** Whether another registration has a setting that this one does not have. */
+    boolean lacksSettingOf(RepositoryInfo other) {
+        return !settings.keySet().containsAll(other.settings().keySet());
+    }
+
     boolean isReadOnly() {
         return isReadOnly(settings);
     }

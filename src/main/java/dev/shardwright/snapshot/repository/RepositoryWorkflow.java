@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.External;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
@@ -148,12 +149,21 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         if (found.filter(wanted::writesThereToo).isEmpty()) {
             checkOtherWriters();
         }
+        if (keepsOmittedSettings() && found.filter(wanted::lacksSettingOf).isPresent()) {
+            require(api -> OwnRegistrations.of(run.resource()).remove(api, wanted.name()));
+        }
         send(wanted, report().inProgress(SnapshotReason.Registering, "registering the repository"));
         Optional<RepositoryInfo> registered = registration();
         if (!isUsable(registered)) {
             throw new FailedException(SnapshotReason.NotRegistered, wanted.difference(registered));
         }
         return true;
+    }
+
+    /** OpenSearch 3 can add a request to the registration that it has, so that an earlier path or limit would stay. */
+    private boolean keepsOmittedSettings() {
+        External external = run.resource().getSpec().external();
+        return external != null && external.flavor() == External.Flavor.OpenSearch;
     }
 
     /**
