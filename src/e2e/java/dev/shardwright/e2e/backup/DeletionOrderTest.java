@@ -5,7 +5,9 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.HeldRestores;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
@@ -65,11 +67,12 @@ class DeletionOrderTest {
                 clusterRef: {name: es}
                 fs: {location: %s/deletion}
                 deletionPolicy: Deregister
-                settings: {max_restore_bytes_per_sec: 20kb}
                 """.formatted(SharedFolder.PATH));
-        namespace.apply(manifest).awaitGreen().elastic().index("logs", 20_000);
+        Elastic api = namespace.apply(manifest).awaitGreen().elastic();
+        api.index("logs", 1_000);
         resources.apply("Snapshot", "es", "repositoryRef: {name: es}\ndeletionPolicy: Delete\n");
         resources.await(Snapshot.class, "es", "Succeeded", "True", "Completed", SOON);
+        HeldRestores.in(api);
         resources.apply("Restore", "es", """
                 snapshotRef: {name: es}
                 rename: {pattern: (.+), replacement: copy-$1}

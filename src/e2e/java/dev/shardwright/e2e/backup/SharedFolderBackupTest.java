@@ -12,6 +12,7 @@ import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.HeldRestores;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
@@ -100,14 +101,7 @@ class SharedFolderBackupTest {
 
     /** Deletes a document from a restored index while the operator is stopped. */
     private static void tampered(Resources resources, Operator operator, Elastic api) {
-        resources.apply("SnapshotRepository", "backups", """
-                clusterRef: {name: mixed}
-                fs: {location: %s/folder}
-                settings: {max_restore_bytes_per_sec: 20kb}
-                """.formatted(SharedFolder.PATH));
-        Waiting.until("the throttled repository", SOON, () -> "", () -> api.get("/_snapshot/backups")
-                .toString()
-                .contains("20kb"));
+        HeldRestores held = HeldRestores.in(api);
         resources.apply("Restore", "tampered", """
                 snapshotRef: {name: good}
                 indices: [orders]
@@ -115,6 +109,7 @@ class SharedFolderBackupTest {
                 """);
         resources.await(Restore.class, "tampered", "Succeeded", "Unknown", "Restoring", SOON);
         operator.scale(0);
+        held.release();
         Waiting.until("the index restored", SOON, () -> "", () -> api.count("lost-orders") == 5_000);
         api.send("DELETE", "/lost-orders/_doc/7?refresh=true", null);
         operator.scale(1);

@@ -11,6 +11,7 @@ import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.HeldRestores;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
@@ -35,6 +36,7 @@ class DeletedAndPartialRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
     private static final int DOCUMENTS = 20;
+    private static final int LOGS = 1_000;
     private static final String RENAMED = "rename: {pattern: (.+), replacement: %s-$1}\n";
 
     @Test
@@ -49,12 +51,11 @@ class DeletedAndPartialRestoreTest {
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: es}
                 fs: {location: %s/restores}
-                settings: {max_restore_bytes_per_sec: 20kb}
                 """.formatted(SharedFolder.PATH));
         Cluster cluster = namespace.apply(manifest).awaitGreen();
         ClusterInUse.fill(cluster);
         Elastic api = cluster.elastic();
-        api.index("logs", 20_000);
+        api.index("logs", LOGS);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
 
         deletedInTheForeground(namespace, resources, api);
@@ -65,6 +66,7 @@ class DeletedAndPartialRestoreTest {
     private static void deletedInTheForeground(TestNamespace namespace, Resources resources, Elastic api) {
         resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\n");
         resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
+        HeldRestores held = HeldRestores.in(api);
         resources.apply("Restore", "pruned", "snapshotRef: {name: good}\n" + RENAMED.formatted("copy"));
         assertThat(resources
                         .await(Restore.class, "pruned", "Succeeded", "Unknown", "Refused", SOON)
@@ -85,6 +87,10 @@ class DeletedAndPartialRestoreTest {
                 "Restore gone", DELETION_TIMEOUT, () -> resources.state(Restore.class, "pruned", ""), () -> resources
                         .find(Restore.class, "pruned")
                         .isEmpty());
+        assertThat(settings(api, "copy-logs")).isEqualTo("1 null");
+
+        held.release();
+        Waiting.until("the documents of the deleted Restore", SOON, () -> "", () -> api.count("copy-logs") == LOGS);
         assertThat(settings(api, "copy-logs")).isEqualTo("1 null");
     }
 
