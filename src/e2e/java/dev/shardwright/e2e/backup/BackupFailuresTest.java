@@ -165,16 +165,14 @@ class BackupFailuresTest {
                 SOON,
                 () -> resources.state(Snapshot.class, "cut-off", ""),
                 () -> status("cut-off").percent() > MIN_PERCENT);
-        offsite.whileBroken(S3Server::stop, () -> {
+        offsite.whileBroken(S3Server::crash, () -> {
+            // If the server came back earlier, a repeated upload could still complete the snapshot.
             Waiting.until(
-                    "the status to report the failure",
+                    "OpenSearch to give the snapshot up",
                     SOON,
                     () -> resources.state(Snapshot.class, "cut-off", ""),
-                    () -> !resources
-                            .condition(Snapshot.class, "cut-off", "Succeeded")
-                            .orElseThrow()
-                            .getReason()
-                            .equals("Running"));
+                    () -> api.get("/_snapshot/_status").path("snapshots").isEmpty());
+            resources.await(Snapshot.class, "cut-off", "Succeeded", "Unknown", "RepositoryUnreadable", SOON);
             Console.print("  while S3 is stopped: " + resources.state(Snapshot.class, "cut-off", ""));
         });
         Waiting.until(
@@ -187,7 +185,7 @@ class BackupFailuresTest {
                 resources.condition(Snapshot.class, "cut-off", "Succeeded").orElseThrow();
         assertThat(end.getStatus()).isEqualTo("False");
         assertThat(end.getReason()).isIn("Partial", "Failed", "SnapshotMissing");
-        offsite.awaitVerified("slow");
+        offsite.speedUp("snapshot");
         resources.apply("Snapshot", "next", "repositoryRef: {name: slow}\n");
         awaitResult(Snapshot.class, "next", "True", "Completed");
         resources.delete(Snapshot.class, "cut-off", DELETION_TIMEOUT);

@@ -7,8 +7,10 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Keys;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** An external cluster, and an S3 server with the bucket "backups". Tests can break the server temporarily. */
 record Offsite(TestNamespace namespace, S3Server s3, String url, Elastic api, Resources resources) {
@@ -46,15 +48,28 @@ record Offsite(TestNamespace namespace, S3Server s3, String url, Elastic api, Re
                 """.formatted(url, bucket, path, more));
     }
 
-    /** Creates the repository "slow", which throttles snapshots and restores. */
+    /**
+     * Creates the repository "slow". A snapshot or a restore of 40,000 documents takes more than two minutes in it, so
+     * most of it is left when the status first shows progress.
+     */
     void slow(String path, boolean readOnly) {
         resources.apply("SnapshotRepository", "slow", """
                 external: {url: "%s", flavor: OpenSearch}
                 s3: {bucket: backups, basePath: %s}
-                settings: {max_snapshot_bytes_per_sec: 40kb, max_restore_bytes_per_sec: 40kb, shard_path_type: fixed}
+                settings: {max_snapshot_bytes_per_sec: 5kb, max_restore_bytes_per_sec: 5kb, shard_path_type: fixed}
                 deletionPolicy: Deregister
                 readOnly: %s
                 """.formatted(url, path, readOnly));
+        awaitVerified("slow");
+    }
+
+    /** Removes the speed limits of the repository "slow". */
+    void speedUp(String path) {
+        repository("slow", "backups", path, "");
+        Supplier<String> registered = () -> api.get("/_snapshot/slow").toString();
+        Waiting.until("the repository without limits", SOON, registered, () -> !registered
+                .get()
+                .contains("bytes_per_sec"));
         awaitVerified("slow");
     }
 

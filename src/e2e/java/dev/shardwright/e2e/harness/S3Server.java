@@ -1,6 +1,8 @@
 package dev.shardwright.e2e.harness;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
@@ -24,6 +26,8 @@ public final class S3Server {
     private static final String POD = "s3-0";
     private static final int PORT = 8080;
     private static final String KEY_ANNOTATION = "shardwright.dev/key";
+    /** Not a valid name, so the kubelet ends the container, and neither pulls an image nor starts another one. */
+    private static final String NO_IMAGE = "NO IMAGE";
 
     private final TestNamespace namespace;
     private final String manifest;
@@ -108,6 +112,27 @@ public final class S3Server {
         Waiting.until("the S3 server to stop", Duration.ofMinutes(2), () -> "", () -> namespace
                 .pod(POD)
                 .isEmpty());
+    }
+
+    /**
+     * Ends its process and keeps its pod, so that open connections are reset. After {@link #stop}, an upload can wait for
+     * minutes until TCP notices that the address is gone. {@link #useKeys} starts the server again.
+     */
+    public void crash() {
+        namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(POD)
+                .patch(
+                        PatchContext.of(PatchType.JSON),
+                        "[{\"op\": \"replace\", \"path\": \"/spec/containers/0/image\", \"value\": \"%s\"}]"
+                                .formatted(NO_IMAGE));
+        Waiting.until("the S3 server to crash", Duration.ofMinutes(2), () -> "", () -> namespace
+                .pod(POD)
+                .filter(pod -> pod.getStatus().getContainerStatuses().stream()
+                        .allMatch(container -> container.getState().getRunning() == null))
+                .isPresent());
     }
 
     /** Replaces its keys with random ones. It then rejects the old keys. */
