@@ -43,9 +43,7 @@ final class RunningRestores {
 
     /** The name of the ElasticCluster, or the URL of an external cluster; empty before the start and after the end. */
     private static Optional<String> runsIn(Restore restore) {
-        return Optional.ofNullable(restore.getStatus())
-                .filter(status -> status.startedAt() != null && status.finishedAt() == null)
-                .map(RestoreStatus::cluster);
+        return restore.runs() ? Optional.ofNullable(restore.getStatus().cluster()) : Optional.empty();
     }
 
     /** Also for a Restore that has ended, because its end must cause a reconcile of the cluster. */

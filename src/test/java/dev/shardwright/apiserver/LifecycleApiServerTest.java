@@ -8,13 +8,13 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,8 +86,8 @@ class LifecycleApiServerTest extends OperatorTest {
     }
 
     private String roles() {
-        String encoded = secret(Names.fileRealm("es")).getData().get("users_roles");
-        return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+        return SecretData.text(Optional.of(secret(Names.fileRealm("es"))), "users_roles")
+                .orElseThrow();
     }
 
     @ParameterizedTest

@@ -7,9 +7,9 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,8 +75,8 @@ class RestoreRoleApiServerTest extends OperatorTest {
     }
 
     private boolean mayChangeIndices() {
-        String encoded = secret(Names.fileRealm("es")).getData().get("users_roles");
-        return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8)
+        return SecretData.text(Optional.of(secret(Names.fileRealm("es"))), "users_roles")
+                .orElseThrow()
                 .contains("shardwright_snapshots:shardwright-operator");
     }
 }

@@ -35,6 +35,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
         type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implements Namespaced {
+    /** Whether it has begun to change its cluster, and has not ended. */
+    public boolean runs() {
+        return getStatus() != null && getStatus().startedAt() != null && !hasFinished();
+    }
+
     /** Whether it has ended, successfully or not. */
     public boolean hasFinished() {
         return getStatus() != null && getStatus().finishedAt() != null;

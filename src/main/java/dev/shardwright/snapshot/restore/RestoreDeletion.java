@@ -38,8 +38,7 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
     @Override
     public void run() {
         Restore restore = run.resource();
-        RestoreStatus status = restore.getStatus();
-        if (status == null || status.startedAt() == null || status.finishedAt() != null) {
+        if (!restore.runs()) {
             return;
         }
         Optional<RestoreRecord> record = references.record(restore);

@@ -101,7 +101,7 @@ class RemovedSettingsTest {
     private void apply(Flavor flavor, Repositories wanted) {
         world.uuid = Optional.empty();
         world.server = flavor == Flavor.OpenSearch ? this::asOpenSearch : sent -> sent;
-        world.spec(wanted);
+        world.resource.getMetadata().setGeneration(world.resource.getMetadata().getGeneration() + 1);
         world.resource.setSpec(new SnapshotRepositorySpec(
                 null,
                 new External("https://search.example.org", null, null, flavor),
