@@ -53,7 +53,7 @@ final class RunningRestores {
                 .collect(Collectors.toSet());
     }
 
-    /** The record in the status lists every restored index. */
+    /** Keeps only the fields that are read here. The status can be large, because it lists every restored index. */
     private static void trim(Restore restore) {
         RestoreStatus status = restore.getStatus();
         if (status != null) {

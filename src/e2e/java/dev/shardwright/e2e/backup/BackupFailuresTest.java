@@ -168,7 +168,7 @@ class BackupFailuresTest {
         offsite.whileBroken(S3Server::crash, () -> {
             // If the server came back earlier, a repeated upload could still complete the snapshot.
             Waiting.until(
-                    "OpenSearch to give the snapshot up",
+                    "no running snapshot in OpenSearch",
                     SOON,
                     () -> resources.state(Snapshot.class, "cut-off", ""),
                     () -> api.get("/_snapshot/_status").path("snapshots").isEmpty());

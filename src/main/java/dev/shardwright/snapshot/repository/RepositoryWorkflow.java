@@ -160,7 +160,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         return true;
     }
 
-    /** OpenSearch 3 can add a request to the registration that it has, so that an earlier path or limit would stay. */
+    /** OpenSearch 3 can merge new settings into the registered ones, so that a removed path or limit stays in effect. */
     private boolean keepsOmittedSettings() {
         External external = run.resource().getSpec().external();
         return external != null && external.flavor() == External.Flavor.OpenSearch;
