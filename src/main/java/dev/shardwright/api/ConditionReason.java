@@ -70,9 +70,8 @@ public enum ConditionReason implements Reason {
     NodesFailing(
             Stalled,
             "True",
-            "pods cannot be created or cannot start; the message quotes the end of the container's log, or why Kubernetes"
-                    + " refused the pod",
-            "see the message. Typical causes: image, kernel setting, Pod Security, memory, volume. When you correct"
+            "pods cannot be created or cannot start; the message begins with the cause",
+            "see the message, and [nodes that do not start](troubleshooting.md#nodes-that-do-not-start). When you correct"
                     + " the spec, the operator replaces pods in which Elasticsearch never ran"),
     NodesUnschedulable(
             Stalled,
@@ -106,6 +105,16 @@ public enum ConditionReason implements Reason {
             "the cluster is red or a change waits for shards, and Elasticsearch does not allocate them: because of a setting, a filter,"
                     + " a disk watermark, too many failures, or because no copy is left",
             "the message names the setting, or quotes the allocation explanation. See [ShardsStuck](runbooks/ShardsStuck.md)"),
+    RequestRefused(
+            Stalled,
+            "True",
+            "Elasticsearch refuses a request that a change needs, for example because of an archived setting or a read-only cluster",
+            "the message has the reason of Elasticsearch, and what to do. The operator then continues by itself"),
+    VersionDiffers(
+            Stalled,
+            "True",
+            "nodes run another version than `spec.version`, because the image has another one. This blocks no change",
+            "change `image` or `version`, see [upgrades](changing-a-cluster.md#upgrades)"),
     WritesBlocked(
             Stalled,
             "True",
@@ -213,6 +222,11 @@ public enum ConditionReason implements Reason {
             "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
             "the message says how many have moved, and what happens next. See [takeover](bootstrap.md#takeover)"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
+    PlannedDowntime(
+            Ready,
+            "False",
+            "the cluster does not answer or lacks shards, because nodes restart or start as planned, for example the only node",
+            "wait. If a node does not come back, `Stalled` says why"),
     StateNotRecovered(
             Ready,
             "False",
@@ -278,6 +292,11 @@ public enum ConditionReason implements Reason {
     InternalError(
             Reconciling, "True", "a bug in the operator", "report it, with the stack trace in the operator's log"),
     Done(Reconciling, "False", "the cluster matches the spec", "no action needed"),
+    DiffersFromSpec(
+            Reconciling,
+            "False",
+            "the spec is applied, but nodes report another version, heap, role, plugin or setting. This blocks no change",
+            "the message names each difference, see [what is compared](changing-a-cluster.md#what-runs)"),
     Paused(
             Reconciling,
             "False",
@@ -332,6 +351,12 @@ public enum ConditionReason implements Reason {
             "your HTTP certificate is not valid. Nodes keep using the earlier one",
             "correct the Secret: the message says what is wrong"),
     HttpCertificateExpired(CredentialsValid, "False", "your HTTP certificate has expired", "renew it"),
+    CertificateNotVerifiable(
+            CredentialsValid,
+            "False",
+            "nodes use your HTTP certificate or authority, but a client such as OpenSSL cannot verify them with `ca.crt`."
+                    + " This blocks no change",
+            "correct the Secret: the message says what is wrong"),
     SecureSettingsMissing(
             CredentialsValid,
             "False",
