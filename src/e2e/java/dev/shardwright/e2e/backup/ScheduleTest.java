@@ -91,6 +91,7 @@ class ScheduleTest {
             return successful.equals(newest(seen)) && inRepository().equals(taken()) && status().kept() == KEPT;
         });
         assertThat(reason("Ready")).isEqualTo("True Scheduled");
+        resources.checkClaims(SnapshotSchedule.class, "often");
         for (JsonNode snapshot : snapshots()) {
             assertThat(StreamSupport.stream(snapshot.path("indices").spliterator(), false)
                             .map(JsonNode::asText))
@@ -173,8 +174,7 @@ class ScheduleTest {
                 () -> successful().size() == 1
                         && !successful().contains(last)
                         && inRepository().equals(taken()));
-        Waiting.until(
-                "protected again", SOON, this::state, () -> reason("Protected").equals("True LastRunSucceeded"));
+        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
     }
 
     private void applySchedule(int count) {

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Baseline;
+import dev.shardwright.e2e.harness.Claims;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
@@ -131,6 +132,7 @@ class QuickstartTest {
                     made.where(r -> r.resource().equals("poddisruptionbudgets")).size() - BUDGET_WRITES;
             writes.add(made.size() - Math.clamp(repeated, 0, REPEATED_BUDGET_WRITES) - periodicProgress(made));
         }
+        Claims.checkPostponed();
         namespace.delete();
     }
 

@@ -84,6 +84,7 @@ class TrustTest {
                                 .strip()
                                 .equals(team.certificate().strip())
                         && archive.isSettled());
+        archive.checkClaims();
 
         write(archive, "/tmp/root.crt", root.certificate());
         assertThat(status(archive, "--cacert /tmp/root.crt")).isEqualTo(ACCEPTED);

@@ -189,6 +189,7 @@ class ClusterContentTest {
                     .filter(ready -> content.getMetadata().getGeneration().equals(ready.getObservedGeneration()))
                     .isPresent();
         });
+        resources.checkClaims(ClusterContent.class, NAME);
         return resources.get(ClusterContent.class, NAME).getStatus();
     }
 

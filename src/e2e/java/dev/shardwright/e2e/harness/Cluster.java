@@ -77,6 +77,9 @@ public final class Cluster {
                     .ifPresent(found::set);
             return found.get() != null;
         });
+        if (type.equals("Ready") || type.equals("Reconciling")) {
+            checkClaims();
+        }
         return found.get();
     }
 
@@ -93,7 +96,7 @@ public final class Cluster {
     /** Waits until the operator has observed the latest spec, and the cluster is Ready and green. */
     public Cluster awaitGreen() {
         Waiting.until(name + " green", FORMATION, this::progress, this::isGreen);
-        return this;
+        return checkClaims();
     }
 
     /**
@@ -102,6 +105,12 @@ public final class Cluster {
      */
     public Cluster awaitSettled(Duration atMost) {
         Waiting.until(name + " settled", atMost, this::progress, this::isSettled);
+        return checkClaims();
+    }
+
+    /** Lets the witness check the status. Call it after a wait of your own for a green status. */
+    public Cluster checkClaims() {
+        Claims.check(namespace, ElasticCluster.class, name);
         return this;
     }
 

@@ -1,7 +1,9 @@
 package dev.shardwright.e2e.harness;
 
+import dev.shardwright.witness.Witness;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Set;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 final class Harness
         implements BeforeAllCallback,
                 BeforeEachCallback,
+                AfterTestExecutionCallback,
                 ParameterResolver,
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
@@ -30,15 +33,29 @@ final class Harness
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Console.begin(context.getRequiredTestClass());
+        beginThread(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        Console.begin(context.getRequiredTestClass());
+        beginThread(context);
         if (context.getTags().contains(EndToEnd.MEASURES)) {
             TestNamespace.awaitDeleted();
         }
+    }
+
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        if (context.getExecutionException().isEmpty()) {
+            Claims.checkPostponed();
+        }
+    }
+
+    private static void beginThread(ExtensionContext context) {
+        Console.begin(context.getRequiredTestClass());
+        Claims.begin(
+                new Witness(environment(context).client(), Console::print),
+                context.getTags().contains(EndToEnd.MEASURES));
     }
 
     @Override

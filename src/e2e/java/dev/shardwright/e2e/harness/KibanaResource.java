@@ -67,6 +67,7 @@ public final class KibanaResource {
     /** Waits until the operator has observed the latest spec, and all pods are up to date and ready. */
     public KibanaResource awaitReady() {
         Waiting.until(name + " ready", START, this::state, this::isSettled);
+        resources.checkClaims(Kibana.class, name);
         return this;
     }
 

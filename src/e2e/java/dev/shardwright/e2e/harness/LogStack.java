@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.harness;
 
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.user.ElasticUser;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
@@ -92,6 +94,8 @@ public final class LogStack {
                 "--timeout=" + START.toMinutes() + "m",
                 "escontent/logs",
                 "esuser/logs-indexer");
+        Claims.check(namespace, ClusterContent.class, "logs");
+        Claims.check(namespace, ElasticUser.class, "logs-indexer");
         kubectl("get", "deployments,daemonsets,statefulsets", "-l", PART_OF + "=log-stack", "-o", "name")
                 .lines()
                 .forEach(this::awaitRollout);

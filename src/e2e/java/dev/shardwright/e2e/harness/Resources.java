@@ -78,7 +78,15 @@ public final class Resources {
                             .ifPresent(found::set);
                     return found.get() != null;
                 });
+        if (status.equals("True")) {
+            checkClaims(kind, name);
+        }
         return found.get();
+    }
+
+    /** Lets the witness check the status. Call it after a wait of your own for a green status. */
+    public void checkClaims(Class<? extends CustomResource<?, ?>> kind, String name) {
+        Claims.check(namespace, kind, name);
     }
 
     /** Waits with a watch instead of polling, so that it returns without delay. Use it for measurements. */

@@ -170,6 +170,7 @@ class VolumesAndKeystoreTest {
                 () -> cluster.isSettled()
                         && cluster.pods().stream()
                                 .allMatch(pod -> keystore(cluster, pod).equals(wanted)));
+        cluster.checkClaims();
     }
 
     private static Map<String, String> keystore(Cluster cluster, Pod pod) {

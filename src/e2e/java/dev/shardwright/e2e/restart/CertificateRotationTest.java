@@ -58,6 +58,7 @@ class CertificateRotationTest {
                     () -> renewed(transport, trusted(cluster, Names.transportCertificates(cluster.name())))
                             && renewed(http, trusted(cluster, Names.httpCertificates(cluster.name())))
                             && cluster.isSettled());
+            cluster.checkClaims();
 
             assertThat(cluster.elastic().nodes()).hasSize(3);
             monitor.finishAndVerify(figures, "authorities-rotated")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Claims;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Elastic;
@@ -109,6 +110,8 @@ class RestoreSpeedTest {
         assertThat(ended.getStatus().verification().documents()).isEqualTo((long) INDICES.size() * DOCUMENTS_PER_INDEX);
         assertThat(resources.condition(Restore.class, name, "Succeeded"))
                 .hasValueSatisfying(c -> assertThat(c.getReason()).isEqualTo("Verified"));
+        resources.checkClaims(Restore.class, name);
+        Claims.checkPostponed();
         return seconds;
     }
 

@@ -3,6 +3,9 @@ package dev.shardwright.e2e.samples;
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.e2e.harness.Claims;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.Elastic;
@@ -173,6 +176,8 @@ class DevStackTest {
                 namespace.name(),
                 "escontent/dev",
                 "esuser/dev-app");
+        Claims.check(namespace, ClusterContent.class, "dev");
+        Claims.check(namespace, ElasticUser.class, "dev-app");
         Waiting.until(
                 "Redis ready",
                 START,

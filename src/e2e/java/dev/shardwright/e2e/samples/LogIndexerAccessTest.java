@@ -4,6 +4,9 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.e2e.harness.Claims;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -81,6 +84,8 @@ class LogIndexerAccessTest {
         namespace.apply(contentAndUser.getFirst());
         await("condition=Ready", "escontent/logs");
         await("condition=Ready", "esuser/logs-indexer");
+        Claims.check(namespace, ClusterContent.class, "logs");
+        Claims.check(namespace, ElasticUser.class, "logs-indexer");
         await("jsonpath={.status.phase}=Succeeded", "pod/" + INIT_CONTAINER);
 
         try (Elastic indexer = cluster.elasticAs(

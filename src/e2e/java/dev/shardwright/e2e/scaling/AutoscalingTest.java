@@ -115,6 +115,7 @@ class AutoscalingTest {
                         // The status that records a new size is still that of the nodes before.
                         && cluster.elastic().nodes().size() == nodes + 1
                         && cluster.isSettled());
+        cluster.checkClaims();
         assertThat(podNames(cluster)).hasSize(nodes + 1);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.e2e.harness.Claims;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
@@ -146,6 +147,8 @@ class OperatorKilledAtEachWriteTest {
                 assertThat(++kills).as("kills without a result").isLessThan(30);
             }
         }
+        Claims.check(namespace, ElasticUser.class, "by-password");
+        Claims.check(namespace, ElasticUser.class, "by-key");
         return kills;
     }
 

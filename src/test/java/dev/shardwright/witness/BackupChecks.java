@@ -1,0 +1,96 @@
+package dev.shardwright.witness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The claims of a SnapshotRepository and a SnapshotSchedule. */
+final class BackupChecks {
+    private BackupChecks() {}
+
+    /** It can be read, and a folder outlives the pods. A write would disturb tests that count or break requests. */
+    static void repositoryKeepsSnapshots(Kubernetes kubernetes, PlainObject repository) {
+        PlainObject cluster = kubernetes.clusterOf(repository);
+        snapshotsIn(kubernetes, repository);
+        String location = repository.text("/spec/fs/location");
+        if (location.isEmpty()) {
+            return;
+        }
+        JsonNode nodes = Service.of(kubernetes, cluster)
+                .ask(elastic -> elastic.get(
+                        "/_nodes/master:true,data:true/settings?filter_path=nodes.*.name,nodes.*.settings.path.repo"));
+        for (JsonNode node : nodes.path("nodes")) {
+            Path first = Path.of(Json.texts(node.at("/settings/path/repo")).getFirst());
+            assertLasts(
+                    first.resolve(location),
+                    kubernetes.get("Pod", cluster.namespace(), node.path("name").asText()));
+        }
+    }
+
+    static void assertLasts(Path folder, PlainObject pod) {
+        String name = pod.at("/spec/containers")
+                .valueStream()
+                .filter(container -> container.path("name").asText().equals("elasticsearch"))
+                .flatMap(container -> container.path("volumeMounts").valueStream())
+                .filter(mount -> folder.startsWith(mount.path("mountPath").asText()))
+                .max(Comparator.comparingInt(
+                        mount -> mount.path("mountPath").asText().length()))
+                .map(mount -> mount.path("name").asText())
+                .orElse("");
+        boolean lasts = pod.at("/spec/volumes")
+                .valueStream()
+                .anyMatch(volume -> volume.path("name").asText().equals(name)
+                        && !volume.has("emptyDir")
+                        && !volume.has("ephemeral"));
+        if (!lasts) {
+            throw Objection.lasting(folder + " is lost with the pod " + pod.name());
+        }
+    }
+
+    static void countedSnapshotsExist(Kubernetes kubernetes, PlainObject schedule) {
+        Map<String, List<PlainObject>> byRepository =
+                kubernetes.list("Snapshot", schedule.namespace(), "shardwright.dev/schedule", schedule.name()).stream()
+                        .filter(snapshot -> snapshot.says("Succeeded", "True"))
+                        .collect(Collectors.groupingBy(snapshot -> snapshot.text("/spec/repositoryRef/name")));
+        assertCounted(
+                schedule,
+                byRepository.entrySet().stream()
+                        .flatMap(entry -> {
+                            PlainObject repository =
+                                    kubernetes.get("SnapshotRepository", schedule.namespace(), entry.getKey());
+                            return stored(entry.getValue(), snapshotsIn(kubernetes, repository)).stream();
+                        })
+                        .toList());
+    }
+
+    /** The names of those Snapshots whose snapshot is complete in the repository. */
+    static List<String> stored(List<PlainObject> snapshots, JsonNode inRepository) {
+        return snapshots.stream()
+                .filter(snapshot -> inRepository
+                        .valueStream()
+                        .anyMatch(found -> found.path("uuid").asText().equals(snapshot.text("/status/uuid"))
+                                && found.path("state").asText().equals("SUCCESS")))
+                .map(PlainObject::name)
+                .toList();
+    }
+
+    static void assertCounted(PlainObject schedule, List<String> stored) {
+        String last = schedule.text("/status/lastSuccess/name");
+        int kept = schedule.at("/status/kept").asInt();
+        if (!stored.contains(last) || stored.size() < kept) {
+            throw Objection.forNow(
+                    "it counts %d snapshots up to %s, and the repository has %s".formatted(kept, last, stored));
+        }
+    }
+
+    /** The snapshots in a repository, each with its name, UUID, state and indices. */
+    static JsonNode snapshotsIn(Kubernetes kubernetes, PlainObject repository) {
+        String path = "/_snapshot/" + repository.text("/status/repository") + "/_all?verbose=false";
+        return Service.of(kubernetes, kubernetes.clusterOf(repository))
+                .ask(elastic -> elastic.get(path))
+                .path("snapshots");
+    }
+}
