@@ -221,7 +221,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
         copy.node().ifPresent(node -> body.put("current_node", node));
         return client.ask(Request.post(
                 "/_cluster/allocation/explain?filter_path=index,shard,can_allocate,allocate_explanation,"
-                        + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders",
+                        + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders,"
+                        + "unassigned_info.details,node_allocation_decisions.store.store_exception.reason",
                 body.toString(),
                 ExplanationJson.class,
                 ExplanationJson::meaning));
