@@ -36,14 +36,16 @@ public record AuthorityChain(List<X509Certificate> certificates) {
     /** The first name of a certificate that name constraints do not allow. Clients would refuse this certificate. */
     public Optional<String> forbiddenName(LeafRequest request) {
         GeneralName subject = new GeneralName(CertificateBuilder.name(request.commonName()));
-        Stream<Optional<String>> forbidden = Stream.of(
-                        request.dnsNames().stream()
-                                .map(name -> ifForbidden(new GeneralName(GeneralName.dNSName, name), name)),
-                        request.ipAddresses().stream()
-                                .map(ip -> ifForbidden(new GeneralName(GeneralName.iPAddress, ip), ip)),
-                        Stream.of(ifForbidden(subject, "CN=" + request.commonName())))
-                .flatMap(names -> names);
-        return forbidden.flatMap(Optional::stream).findFirst();
+        return forbiddenHost(request.dnsNames(), request.ipAddresses())
+                .or(() -> ifForbidden(subject, "CN=" + request.commonName()));
+    }
+
+    Optional<String> forbiddenHost(List<String> dnsNames, List<String> ipAddresses) {
+        return Stream.concat(
+                        dnsNames.stream().map(name -> ifForbidden(new GeneralName(GeneralName.dNSName, name), name)),
+                        ipAddresses.stream().map(ip -> ifForbidden(new GeneralName(GeneralName.iPAddress, ip), ip)))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private Optional<String> ifForbidden(GeneralName name, String shown) {

@@ -124,9 +124,12 @@ public record CertificateAuthority(String certificatePem, String privateKeyPem, 
 
     /** Whether the signature was made with the issuer's key, and the certificate has the issuer's name. */
     static boolean signed(X509Certificate issuer, X509Certificate certificate) {
+        if (!certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())) {
+            return false;
+        }
         try {
             certificate.verify(issuer.getPublicKey());
-            return certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal());
+            return true;
         } catch (GeneralSecurityException e) {
             return false;
         }

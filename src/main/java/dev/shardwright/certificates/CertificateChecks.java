@@ -1,9 +1,12 @@
 package dev.shardwright.certificates;
 
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The certificate checks for one cluster. Results for the same texts are stored, so that a reconcile without changes
@@ -17,6 +20,18 @@ public final class CertificateChecks {
     private final CachedResults<SuppliedCertificate> supplied = new CachedResults<>();
     private final CachedResults<SuppliedAuthority> suppliedAuthorities = new CachedResults<>();
     private final CachedResults<AuthorityChain> chains = new CachedResults<>();
+    private final CachedResults<ServerChain> servers = new CachedResults<>();
+    private final CachedResults<Optional<String>> roots = new CachedResults<>();
+    private final Supplier<List<X509Certificate>> publicRoots;
+
+    /** With the public roots of the Java runtime. */
+    public CertificateChecks() {
+        this.publicRoots = PublicRoots::all;
+    }
+
+    public CertificateChecks(String publicRootsPem) {
+        this.publicRoots = () -> Pem.certificates(publicRootsPem);
+    }
 
     /** See {@link CertificateAuthority#create}. The result needs no check when it is read again. */
     public CertificateAuthority createAuthority(String commonName, Instant now, Duration validity) {
@@ -85,6 +100,27 @@ public final class CertificateChecks {
     /** The certificates of an authority and of its issuers. */
     public AuthorityChain chain(CertificateAuthority authority) {
         return chains.of(() -> AuthorityChain.of(authority.withIssuers()), authority.withIssuers());
+    }
+
+    /** See {@link ServerChain#of(String, String)}. */
+    public ServerChain server(String presentedPem, String trustedPem) {
+        return servers.of(() -> ServerChain.of(presentedPem, trustedPem), presentedPem, trustedPem);
+    }
+
+    /** See {@link ServerChain#ofAuthority}. */
+    public ServerChain serversOf(CertificateAuthority authority, String trustedPem) {
+        String chain = authority.withIssuers();
+        return servers.of(() -> ServerChain.ofAuthority(chain, trustedPem), "authority", chain, trustedPem);
+    }
+
+    /** The trusted certificates with the {@linkplain ServerChain#missingRoot root that they lack}, if it is known. */
+    public String withRoot(String presentedPem, String trustedPem) {
+        return roots.of(
+                        () -> ServerChain.missingRoot(presentedPem, trustedPem, publicRoots.get()),
+                        presentedPem,
+                        trustedPem)
+                .map(root -> trustedPem.stripTrailing() + "\n" + root)
+                .orElse(trustedPem);
     }
 
     Optional<LeafCheck.Reason> pair(String certificatePem, String privateKeyPem) {

@@ -7,6 +7,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bouncycastle.util.IPAddress;
 
 /**
  * The data in a certificate.
@@ -28,6 +31,7 @@ public record CertificateInfo(
     private static final int HEX = 16;
     private static final int DNS = 2;
     private static final int IP = 7;
+    private static final Pattern COMMON_NAME = Pattern.compile("(?:^|(?<!\\\\),)CN=([-*.A-Za-z0-9_]+)(?=,|$)");
 
     /** Reads the first certificate in a PEM text. Empty if there is none or the text is not valid. */
     public static Optional<CertificateInfo> parse(String pem) {
@@ -55,6 +59,28 @@ public record CertificateInfo(
     public boolean expiresSoon(Instant now) {
         Duration lifetime = Duration.between(notBefore, notAfter);
         return Duration.between(now, notAfter).multipliedBy(3).compareTo(lifetime) < 0;
+    }
+
+    /** The names and addresses for which it is valid. Without host names, OpenSSL takes the common name for one. */
+    public List<String> hosts() {
+        return Stream.concat(hostNames().stream(), ipAddresses.stream()).toList();
+    }
+
+    /** Whether a client accepts it for this host name or IP address. A wildcard stands for exactly one label. */
+    public boolean covers(String host) {
+        if (IPAddress.isValid(host)) {
+            return ipAddresses.contains(LeafRequest.normal(host));
+        }
+        String parent = host.substring(host.indexOf('.') + 1);
+        boolean hasWildcard = !parent.equals(host) && parent.contains(".");
+        return hostNames().stream()
+                .anyMatch(name -> name.equalsIgnoreCase(host) || (hasWildcard && name.equalsIgnoreCase("*." + parent)));
+    }
+
+    private List<String> hostNames() {
+        return dnsNames.isEmpty()
+                ? COMMON_NAME.matcher(subject).results().map(name -> name.group(1)).toList()
+                : dnsNames;
     }
 
     private static List<String> names(X509Certificate certificate, int kind) throws CertificateParsingException {

@@ -38,7 +38,7 @@ public sealed interface SuppliedAuthority {
         Optional<SuppliedCertificate.Defect> defect =
                 SuppliedCertificate.of(chainPem, keyPem, issuersPem).permanent();
         if (defect.isPresent()) {
-            return new Unusable(defect.get().message());
+            return new Unusable(defect.get().message().replace("the server certificate", "the authority"));
         }
         List<X509Certificate> chain =
                 completed(Pem.certificates(chainPem.orElseThrow()), Pem.certificates(issuersPem.orElse("")));
@@ -51,7 +51,7 @@ public sealed interface SuppliedAuthority {
     private static List<X509Certificate> completed(List<X509Certificate> given, List<X509Certificate> issuers) {
         // Elasticsearch cannot load a chain that has a certificate twice.
         List<X509Certificate> chain = new ArrayList<>(given.stream().distinct().toList());
-        while (!CertificateAuthority.signed(chain.getLast(), chain.getLast())) {
+        while (!ServerChain.isRoot(chain.getLast())) {
             Optional<X509Certificate> issuer = issuers.stream()
                     .filter(c -> !chain.contains(c) && CertificateAuthority.signed(c, chain.getLast()))
                     .max(Comparator.comparing(X509Certificate::getNotAfter));
@@ -64,25 +64,21 @@ public sealed interface SuppliedAuthority {
     }
 
     private static Optional<String> defect(List<X509Certificate> chain) {
-        if (!maySign(chain.getFirst(), 0)) {
+        if (chain.getFirst().getVersion() == 1
+                || ChainDefects.ofAuthority(chain.getFirst(), 0).isPresent()) {
             return Optional.of("the first certificate in tls.crt is not that of a certificate authority: it needs"
                     + " CA:TRUE and the usage keyCertSign (with cert-manager, isCA: true)");
         }
         for (int below = 1; below < chain.size(); below++) {
-            // A root of X.509 version 1 has no extensions.
-            if (chain.get(below).getVersion() > 1 && !maySign(chain.get(below), below)) {
+            // A certificate of X.509 version 1 has no extensions.
+            if (chain.get(below).getVersion() > 1
+                    && ChainDefects.ofAuthority(chain.get(below), below).isPresent()) {
                 return Optional.of("an issuer of the certificate in tls.crt may not issue certificate authorities");
             }
         }
         return chain.stream().allMatch(SuppliedAuthority::isForServersAndClients)
                 ? Optional.empty()
                 : Optional.of("the extended key usage in tls.crt must allow both serverAuth and clientAuth");
-    }
-
-    private static boolean maySign(X509Certificate certificate, int authoritiesBelow) {
-        int keyCertSign = 5;
-        boolean[] usage = certificate.getKeyUsage();
-        return certificate.getBasicConstraints() >= authoritiesBelow && (usage == null || usage[keyCertSign]);
     }
 
     private static boolean isForServersAndClients(X509Certificate certificate) {

@@ -34,7 +34,7 @@ public record SuppliedCertificate(Optional<Defect> permanent, Instant begins, In
         CERTIFICATE_MISSING("tls.crt is missing or empty"),
         KEY_MISSING("tls.key is missing or empty"),
         CERTIFICATE_UNREADABLE("tls.crt must hold certificates in PEM and nothing else"),
-        CHAIN_BROKEN("in tls.crt each certificate must be followed by that of its issuer"),
+        CHAIN_BROKEN("tls.crt is not a chain: put the server certificate first, and after each certificate its issuer"),
         KEY_UNREADABLE("tls.key must be an RSA or EC key in PEM (PKCS#8 or PKCS#1), without a password"),
         KEY_MISMATCH("tls.key is not the key of the first certificate in tls.crt"),
         AUTHORITY_UNREADABLE("ca.crt must hold certificates in PEM and nothing else"),

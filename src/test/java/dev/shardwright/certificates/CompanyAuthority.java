@@ -9,6 +9,7 @@ import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -18,18 +19,21 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /** A certificate authority that another tool has created. All of them have the serial number 1, as many real ones do. */
 public record CompanyAuthority(String name, KeyPair keys, String certificate) {
     private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00Z");
 
-    /** @param algorithm RSA or EC */
+    /** @param algorithm RSA, RSA1024 or EC */
     public static CompanyAuthority root(String name, String algorithm, Instant end) {
         return create(name, keys(algorithm), Optional.empty(), end, Map.of());
     }
@@ -38,6 +42,27 @@ public record CompanyAuthority(String name, KeyPair keys, String certificate) {
     public CompanyAuthority issues(
             String subject, String algorithm, Instant end, Map<ASN1ObjectIdentifier, ASN1Encodable> extensions) {
         return create(subject, keys(algorithm), Optional.of(this), end, extensions);
+    }
+
+    /**
+     * A certificate for a server.
+     *
+     * @param extensions replace those of a usual server certificate
+     */
+    public CompanyAuthority issuesServer(
+            List<String> hosts, Instant end, Map<ASN1ObjectIdentifier, ASN1Encodable> extensions) {
+        Map<ASN1ObjectIdentifier, ASN1Encodable> all = new HashMap<>(Map.of(
+                Extension.basicConstraints,
+                new BasicConstraints(false),
+                Extension.keyUsage,
+                new KeyUsage(KeyUsage.digitalSignature),
+                Extension.subjectAlternativeName,
+                new GeneralNames(hosts.stream()
+                        .map(host -> new GeneralName(
+                                IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                        .toArray(GeneralName[]::new))));
+        all.putAll(extensions);
+        return issues("server", "EC", end, all);
     }
 
     /** The same name and key with another end. */
@@ -69,8 +94,8 @@ public record CompanyAuthority(String name, KeyPair keys, String certificate) {
 
     private static KeyPair keys(String algorithm) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            generator.initialize(algorithm.equals("RSA") ? 2048 : 384);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm.equals("EC") ? "EC" : "RSA");
+            generator.initialize(Map.of("EC", 384, "RSA", 2048, "RSA1024", 1024).get(algorithm));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);

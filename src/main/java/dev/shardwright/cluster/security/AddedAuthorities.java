@@ -10,6 +10,7 @@ import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,8 @@ record AddedAuthorities(Map<String, List<String>> bySource) {
      *
      * @param field the path of the list in the spec, for messages
      */
-    AddedAuthorities updated(String field, List<CaRef> refs, AuthoritySources sources, Consumer<Problem> warnings) {
+    AddedAuthorities updated(
+            String field, List<CaRef> refs, AuthoritySources sources, Instant now, Consumer<Problem> warnings) {
         List<String> ids = refs.stream().map(Digest::shortOf).toList();
         List<String> removed = bySource.entrySet().stream()
                 .filter(source -> !ids.contains(source.getKey()))
@@ -71,16 +73,28 @@ record AddedAuthorities(Map<String, List<String>> bySource) {
             CaRef ref = refs.get(i);
             wanted.put(
                     ids.get(i), sources.text(ref).map(CertificateBundle::split).orElse(List.of()));
+            List<String> offered = wanted.get(ids.get(i));
+            List<String> earlier = bySource.getOrDefault(ids.get(i), removed);
             boolean tooMany = new AddedAuthorities(wanted).pem().length() > MOST_KIBIBYTES * 1024;
-            if (tooMany || wanted.get(ids.get(i)).isEmpty()) {
-                List<String> kept = bySource.getOrDefault(ids.get(i), removed);
-                wanted.put(ids.get(i), kept);
-                warnings.accept(new Problem(
-                        ConditionReason.TrustedAuthorityUnusable,
-                        field + "[" + i + "]: " + defect(ref, sources, tooMany)
-                                + (kept.isEmpty() ? "" : ". Nodes keep trusting the earlier certificates")
-                                + ". Correct it or remove the entry"));
+            boolean unusable = tooMany || offered.isEmpty();
+            Optional<String> defect = unusable
+                    ? Optional.of(defect(ref, sources, tooMany))
+                    : whyNoAuthority(offered, now)
+                            .map(why -> AuthoritySources.name(ref) + ": in " + ref.key() + ", " + why);
+            if (defect.isEmpty()) {
+                continue;
             }
+            // Nodes may rely on a certificate that is no valid authority, so only better ones stay in its place.
+            boolean keeps = unusable
+                    || (!earlier.isEmpty() && whyNoAuthority(earlier, now).isEmpty());
+            if (keeps) {
+                wanted.put(ids.get(i), earlier);
+            }
+            warnings.accept(new Problem(
+                    ConditionReason.TrustedAuthorityUnusable,
+                    field + "[" + i + "]: " + defect.get()
+                            + (keeps && !earlier.isEmpty() ? ". Nodes keep trusting the earlier certificates" : "")
+                            + ". Correct it or remove the entry"));
         }
         return new AddedAuthorities(wanted);
     }
@@ -112,6 +126,10 @@ record AddedAuthorities(Map<String, List<String>> bySource) {
 
     private String pem() {
         return bySource.values().stream().flatMap(List::stream).distinct().collect(joining());
+    }
+
+    private static Optional<String> whyNoAuthority(List<String> certificates, Instant now) {
+        return CertificateBundle.whyNoAuthority(String.join("", certificates), now);
     }
 
     private static String defect(CaRef ref, AuthoritySources sources, boolean tooMany) {

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.cluster.security.RotationContext.Leaf;
 import dev.shardwright.kubernetes.ClusterDomain;
@@ -94,9 +95,10 @@ final class CertificateManager {
                         "spec.http.tls.subjectAltNames: " + invalid
                                 + " is neither a host name nor an IP address: correct" + " or remove it")));
         Optional<CertificateAuthority> supplied = Optional.empty();
-        Optional<UserAuthority> offered = userAuthority(names);
-        if (offered.orElse(null) instanceof UserAuthority.Valid(var authority)) {
+        Optional<UserAuthority> offered = userAuthority(names, stored);
+        if (offered.orElse(null) instanceof UserAuthority.Valid(var authority, var warning)) {
             supplied = Optional.of(authority);
+            warning.ifPresent(warnings::add);
         } else if (offered.orElse(null) instanceof UserAuthority.Invalid invalid) {
             if (stored.isEmpty()) {
                 problems.add(invalid.problem());
@@ -120,14 +122,21 @@ final class CertificateManager {
                 issuer.client(client.stored(), client.names()));
     }
 
-    private Optional<UserAuthority> userAuthority(CertificateNames names) {
-        return Optional.ofNullable(cluster.getSpec().certificates().authoritySecretName())
-                .map(source -> UserAuthority.of(
-                        source,
-                        sources.secrets().apply(source),
-                        issuesHttp() ? List.of(names.transport(), names.http()) : List.of(names.transport()),
-                        checks,
-                        now));
+    private Optional<UserAuthority> userAuthority(CertificateNames names, Optional<Authorities> stored) {
+        String source = cluster.getSpec().certificates().authoritySecretName();
+        if (source == null) {
+            return Optional.empty();
+        }
+        Optional<Secret> secret = sources.secrets().apply(source);
+        List<LeafRequest> requests =
+                issuesHttp() ? List.of(names.transport(), names.http()) : List.of(names.transport());
+        UserAuthority offered = UserAuthority.of(source, secret, requests, checks, now);
+        if (issuesHttp() && offered instanceof UserAuthority.Valid valid) {
+            Optional<CertificateAuthority> current =
+                    stored.map(authorities -> authorities.current().http());
+            return Optional.of(valid.forClients(secret.orElseThrow(), current, checks, now));
+        }
+        return Optional.of(offered);
     }
 
     private Authorities withClients(Authorities authorities) {
@@ -185,7 +194,7 @@ final class CertificateManager {
         newClient
                 .filter(StoredCertificate::isUsable)
                 .ifPresent(c -> secrets.add(
-                        client.secret(c, newHttp.flatMap(StoredCertificate::trust), sources, warnings::add)));
+                        client.secret(c, newHttp.flatMap(StoredCertificate::trust), sources, now, warnings::add)));
         publishedAuthority(newTransport).ifPresent(secrets::add);
         // Nodes reload a new certificate within a minute or two. Until then, they use a certificate from one of the
         // operator's authorities.
@@ -210,7 +219,7 @@ final class CertificateManager {
 
     private Secret transportSecret(StoredCertificate certificate) {
         AddedAuthorities added = trustedCAs.updated(
-                "spec.transport.trustedCAs", cluster.getSpec().transport().trustedCAs(), sources, warnings::add);
+                "spec.transport.trustedCAs", cluster.getSpec().transport().trustedCAs(), sources, now, warnings::add);
         return SecretData.of(cluster, certificate.name(), added.addedTo(certificate.texts(), "ca.crt"));
     }
 

@@ -7,6 +7,7 @@ import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,11 +41,12 @@ record ClientCertificate(ElasticCluster cluster, StoredCertificate stored, Added
             StoredCertificate certificate,
             Optional<String> servers,
             AuthoritySources sources,
+            Instant now,
             Consumer<Problem> warnings) {
         HttpTls tls = cluster.getSpec().http().tls();
         // If one edit removes the mode and the list, nodes that have not restarted yet must still accept their clients.
         AddedAuthorities wanted = tls.asksClients() || !tls.clientCAs().isEmpty()
-                ? added.updated("spec.http.tls.clientCAs", tls.clientCAs(), sources, warnings)
+                ? added.updated("spec.http.tls.clientCAs", tls.clientCAs(), sources, now, warnings)
                 : added;
         Map<String, String> texts = certificate.trusting(servers).texts();
         certificate.trust().ifPresent(own -> texts.put(Names.CLIENT_AUTHORITIES, own));

@@ -2,6 +2,8 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.ServerChain;
+import dev.shardwright.certificates.ServerChain.Flaw;
 import dev.shardwright.certificates.SuppliedCertificate;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.kubernetes.secrets.SecretText;
@@ -11,14 +13,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The copy of the user's own HTTP certificate that pods mount. It is only updated if the certificate is valid.
+ * The copy of the user's own HTTP certificate that pods mount. It is only updated if the certificate is valid, and if
+ * clients do not refuse it where they accept the current one.
  *
  * @param copy the desired content of the Secret that pods mount; empty if there was never a valid certificate
- * @param warning why the copy is older than the user's Secret
+ * @param warning why the copy is older than the user's Secret, or why clients refuse it
  * @param problem why there is no copy
  */
 public record HttpCertificateCopy(
         Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> problem) {
+    private static final String FIELD = "spec.http.tls.secretName: ";
 
     /**
      * Updates or keeps the copy.
@@ -32,11 +36,9 @@ public record HttpCertificateCopy(
         StoredCertificate offered = StoredCertificate.of(source, supplied);
         Optional<SuppliedCertificate.Defect> offeredProblem = problem(offered, checks, now);
         if (offeredProblem.isEmpty()) {
-            StoredCertificate copy =
-                    new StoredCertificate(stored.name(), offered.certificate(), offered.key(), offered.trust());
-            return new HttpCertificateCopy(Optional.of(copy), Optional.empty(), Optional.empty());
+            return ofLoadable(offered, stored, checks, now);
         }
-        String what = "spec.http.tls.secretName: "
+        String what = FIELD
                 + (supplied.isEmpty()
                         ? "there is no Secret " + source + " in this namespace"
                         : "Secret " + source + ": " + offeredProblem.get().message() + encoding(offered));
@@ -60,6 +62,58 @@ public record HttpCertificateCopy(
                                 what
                                         + ": the current certificate stays in use; provide a valid one there or remove the field")),
                 Optional.empty());
+    }
+
+    /**
+     * Nodes can load the offered certificate. If clients refuse it, it is still used where there is no better one: a
+     * cluster that has such a certificate must get its renewals, and must start again from a backup of its manifests.
+     */
+    private static HttpCertificateCopy ofLoadable(
+            StoredCertificate offered, StoredCertificate stored, CertificateChecks checks, Instant now) {
+        StoredCertificate copy =
+                new StoredCertificate(stored.name(), offered.certificate(), offered.key(), offered.trust());
+        // Another ca.crt restarts each Kibana, so a root is added only when the copy changes anyway.
+        if (!copy.equals(stored)) {
+            copy = copy.trusting(copy.trust().map(any -> trusted(offered, checks)));
+        }
+        Optional<Flaw> flaw = flaw(copy, checks, now);
+        boolean keeps = flaw.isPresent() && isBetter(stored, flaw.get(), checks, now);
+        // Without ca.crt, clients must have the root themselves. That is a mistake only if they needed none so far.
+        boolean leavesRootToClients = copy.trust().isEmpty()
+                && flaw.filter(Flaw::onlyLacksRoot).isPresent()
+                && !(keeps && stored.trust().isEmpty());
+        if (flaw.isEmpty() || leavesRootToClients) {
+            return new HttpCertificateCopy(Optional.of(copy), Optional.empty(), Optional.empty());
+        }
+        String what = FIELD + "Secret " + offered.name() + ": " + flaw.get().message();
+        Problem warning = keeps
+                ? new Problem(
+                        ConditionReason.HttpCertificateBroken,
+                        what + ". Until then, the current certificate stays in use")
+                : new Problem(ConditionReason.CertificateNotVerifiable, what);
+        return new HttpCertificateCopy(Optional.of(keeps ? stored : copy), Optional.of(warning), Optional.empty());
+    }
+
+    private static boolean isBetter(StoredCertificate stored, Flaw offered, CertificateChecks checks, Instant now) {
+        if (problem(stored, checks, now).isPresent()) {
+            return false;
+        }
+        Optional<Flaw> flaw = flaw(stored, checks, now);
+        return flaw.isEmpty() || (flaw.get().onlyLacksRoot() && !offered.onlyLacksRoot());
+    }
+
+    private static Optional<Flaw> flaw(StoredCertificate certificate, CertificateChecks checks, Instant now) {
+        return checks.server(certificate.certificate().orElseThrow(), trusted(certificate, checks))
+                .flaw(now);
+    }
+
+    /** What clients trust. A known root is added to ca.crt, unless that belongs to another certificate. */
+    private static String trusted(StoredCertificate certificate, CertificateChecks checks) {
+        String chain = certificate.certificate().orElseThrow();
+        String trusted = certificate.trust().orElse(chain);
+        return checks.server(chain, trusted).end() == ServerChain.End.TRUSTED_INTERMEDIATE
+                ? checks.withRoot(chain, trusted)
+                : trusted;
     }
 
     public Optional<String> message() {

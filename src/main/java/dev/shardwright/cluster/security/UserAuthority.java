@@ -5,6 +5,7 @@ import dev.shardwright.certificates.AuthorityChain;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.certificates.ServerChain.Flaw;
 import dev.shardwright.certificates.SuppliedAuthority;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.kubernetes.secrets.SecretData;
@@ -16,12 +17,48 @@ import java.util.Optional;
 /** The certificate authority in the Secret of spec.certificates.authoritySecretName. */
 sealed interface UserAuthority {
 
-    /** It can issue the certificates of the cluster now. */
-    record Valid(CertificateAuthority authority) implements UserAuthority {}
+    String FIELD = "spec.certificates.authoritySecretName: ";
+
+    /**
+     * It can issue the certificates of the cluster now.
+     *
+     * @param warning why strict clients refuse its certificates
+     */
+    record Valid(CertificateAuthority authority, Optional<Problem> warning) implements UserAuthority {
+
+        /**
+         * The result if it also issues the HTTP certificate. One that clients refuse replaces none that they accept.
+         * One without its root does, because clients can have the root themselves.
+         */
+        UserAuthority forClients(
+                Secret secret, Optional<CertificateAuthority> current, CertificateChecks checks, Instant now) {
+            Optional<Flaw> flaw = flaw(authority, checks, now);
+            if (flaw.isEmpty()) {
+                return this;
+            }
+            Optional<String> roots = SecretData.text(Optional.of(secret), "ca.crt");
+            if (flaw.get().onlyLacksRoot() && roots.isPresent()) {
+                flaw = checks.serversOf(authority, roots.get()).flaw(now).or(() -> flaw(authority, checks, now));
+            }
+            String defect = "Secret " + secret.getMetadata().getName() + ": "
+                    + flaw.orElseThrow().message();
+            if (!flaw.get().onlyLacksRoot()
+                    && current.isPresent()
+                    && flaw(current.get(), checks, now).isEmpty()) {
+                return new Invalid(defect, false);
+            }
+            return new Valid(
+                    authority, Optional.of(new Problem(ConditionReason.CertificateNotVerifiable, FIELD + defect)));
+        }
+
+        /** Clients get the chain of the authority as ca.crt. */
+        private static Optional<Flaw> flaw(CertificateAuthority authority, CertificateChecks checks, Instant now) {
+            return checks.serversOf(authority, authority.withIssuers()).flaw(now);
+        }
+    }
 
     /** It cannot. */
     record Invalid(String defect, boolean missing) implements UserAuthority {
-        private static final String FIELD = "spec.certificates.authoritySecretName: ";
         private static final String WAY_OUT = "Provide a valid certificate authority there or remove the field";
 
         /** For a cluster that has certificates. */
@@ -60,7 +97,7 @@ sealed interface UserAuthority {
                 CertificateAuthority authority = usable.with(key.orElseThrow());
                 yield defect(checks.chain(authority), requests, now)
                         .<UserAuthority>map(defect -> new Invalid("Secret " + name + ": " + defect, false))
-                        .orElseGet(() -> new Valid(authority));
+                        .orElseGet(() -> new Valid(authority, Optional.empty()));
             }
         };
     }
