@@ -47,8 +47,18 @@ data:
     if conditions[result] == nil then
       return {status = "Progressing", message = "the operator has not read the resource yet"}
     end
-    -- A Migration waits for cutover.move, a Kibana has no replicas, and the cluster of a ClusterContent is hibernated.
-    if reason == "Waiting" or reason == "Stopped" or reason == "ClusterHibernated" then
+    -- The user has asked for this state: for example, a Migration waits for cutover.move, or the cluster is hibernated.
+    -- make crds writes this list and the next one. A cluster is Stopped only because of a problem.
+    local requested = {
+      ClusterHibernated = true,
+      DryRun = true,
+      Paused = true,
+      RolledBack = true,
+      Stopped = true,
+      Suspended = true,
+      Waiting = true,
+    }
+    if requested[reason] and not is(result, "True") and obj.kind ~= "ElasticCluster" then
       return health("Suspended", result)
     end
     if is("Reconciling", "True") then
@@ -63,7 +73,7 @@ data:
       return health("Progressing", result)
     end
 
-    -- Without the condition Stalled, the reason decides. These end when another resource is ready.
+    -- Without the condition Stalled, the reason decides. These can end by themselves.
     local waiting = {
       ClusterMissing = true,
       ClusterNotFormed = true,

@@ -12,10 +12,51 @@ export const STATES = {
 };
 
 const PROBLEM_IF_TRUE = new Set(['Stalled', 'Reconciling', 'CapacityAtRisk', 'Overridden', 'Expired']);
-const STOPPED = new Set(['DryRun', 'Hibernated', 'Paused', 'Suspended']);
-/** Reasons for which a resource is not ready although nothing is wrong. */
-const PASSING = new Set(['Hibernating', 'NodesMissing', 'NotFormed', 'StateNotRecovered', 'WaitingForElasticsearch',
-    'Starting', 'TakingSnapshot', 'WaitingForCluster', 'WaitingForVersion', 'Applying', 'WaitingForNodes', 'WaitingForRestore']);
+// make crds writes the next three lists.
+/** States that the user has asked for. */
+const REQUESTED = new Set([
+    'ClusterHibernated',
+    'DryRun',
+    'Paused',
+    'RolledBack',
+    'Stopped',
+    'Suspended',
+    'Waiting',
+]);
+/** Reasons for which a resource is not ready although nothing is wrong, as long as it is not Stalled. */
+const PASSING = new Set([
+    'ApiServerError',
+    'Applying',
+    'CertificateNotTrusted',
+    'ClusterMissing',
+    'ClusterNotFormed',
+    'ElasticsearchUnavailable',
+    'InUse',
+    'IntermediateVersion',
+    'NoMaster',
+    'Overloaded',
+    'Refused',
+    'RepositoryMissing',
+    'RepositoryNotReady',
+    'SecretMissing',
+    'Starting',
+    'TakingSnapshot',
+    'Unauthorized',
+    'UnexpectedAnswer',
+    'UnknownClient',
+    'Unreachable',
+    'WaitingForCluster',
+    'WaitingForNodes',
+    'WaitingForRestore',
+    'WaitingForVersion',
+]);
+const CLUSTER_PASSING = new Set([
+    'Hibernating',
+    'NodesMissing',
+    'NotFormed',
+    'StateNotRecovered',
+    'WaitingForElasticsearch',
+]);
 const UNPROVEN = new Set(['NotVerified', 'PartlyVerified']);
 
 export const condition = (resource, type) => resource.status?.conditions?.find(found => found.type === type);
@@ -44,18 +85,22 @@ export function state(resource) {
     if (stalled?.status === 'True') return because('bad', stalled);
     if (ended) return because(finished(ended), ended);
     if (!ready) return {tone: 'unknown', text: 'No status yet'};
+    const isCluster = resource.kind === 'ElasticCluster';
     const backup = condition(resource, 'Protected');
-    if (backup && backup.status !== 'True') return because(backup.reason === 'NoRunYet' ? 'warn' : 'bad', backup);
+    if (backup && backup.status !== 'True') return because(isFirstRun(resource, backup) ? 'warn' : 'bad', backup);
     // A cluster is Stopped because of a problem, a Kibana because somebody wants it.
-    if (STOPPED.has(ready.reason) || (resource.kind === 'Kibana' && ready.reason === 'Stopped')) return because('idle', ready);
+    if (isCluster ? ready.reason === 'Hibernated' : REQUESTED.has(ready.reason)) return because('idle', ready);
     if (changing?.reason === 'Paused') return because('idle', changing);
-    if (PASSING.has(ready.reason)) return because('busy', ready);
+    if ((isCluster ? CLUSTER_PASSING : PASSING).has(ready.reason)) return because('busy', ready);
     if (ready.status !== 'True') return because(isBeingChecked(resource, ready) ? 'busy' : 'bad', ready);
     const risk = problems(resource).find(({type}) => type === 'CapacityAtRisk' || type === 'CredentialsValid');
     if (risk) return because('warn', risk);
     if (changing?.status === 'True') return because('busy', changing, 'Changing');
     return because('good', ready, 'Ready');
 }
+
+/** A new schedule protects nothing yet, but nothing has failed. */
+const isFirstRun = ({status}, {reason}) => reason === 'NoRunYet' || (reason === 'RunUnderWay' && !status.lastFailure && !status.lastMissed);
 
 function finished({status, reason}) {
     if (status === 'True') return UNPROVEN.has(reason) ? 'warn' : 'good';

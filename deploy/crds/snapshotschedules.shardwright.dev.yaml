@@ -439,6 +439,11 @@ spec:
                 followed:
                   description: The times at which runs are due.
                   properties:
+                    resumedAt:
+                      description: When the cluster came back from a hibernation during
+                        which a run was due (RFC 3339). One run is due at this time
+                        in place of those.
+                      type: string
                     schedule:
                       description: The cron expression.
                       type: string
@@ -455,6 +460,11 @@ spec:
                   description: The times at which drills are due. Absent without a
                     drill.
                   properties:
+                    resumedAt:
+                      description: When the cluster came back from a hibernation during
+                        which a run was due (RFC 3339). One run is due at this time
+                        in place of those.
+                      type: string
                     schedule:
                       description: The cron expression.
                       type: string

@@ -181,10 +181,11 @@ spec:
           annotations:
             summary: 'SnapshotSchedule {{ $labels.namespace }}/{{ $labels.name }}: the last successful {{ $labels.what }} is older than twice the time between two runs.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/BackupTooOld.md
+        # make crds writes the reasons that are left out: the user has asked for these states.
         - alert: BackupTooOld
           expr: |-
             max by (namespace, name) (
-              shardwright_resource_condition{kind="SnapshotRepository", type="Ready", status="False"}
+              shardwright_resource_condition{kind="SnapshotRepository", type="Ready", status="False", reason!~"ClusterHibernated"}
             ) == 1
           for: 1h
           labels: {severity: critical, kind: SnapshotRepository}
@@ -211,18 +212,6 @@ spec:
           labels: {severity: warning, kind: ElasticCluster}
           annotations:
             summary: 'A change of the nodes of Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} makes no progress.'
-            runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/OperatorStuck.md
-        # A user whose cluster does not exist is never Stalled. One alert for each namespace, because a cluster can have 500 users.
-        - alert: OperatorStuck
-          expr: |-
-            count by (kind, namespace, reason) (
-              shardwright_resource_condition{kind="ElasticUser", type="Ready", status="False"}
-              unless on (kind, namespace, name) shardwright_resource_condition{type="Stalled", status="True"}
-            )
-          for: 1h
-          labels: {severity: warning}
-          annotations:
-            summary: '{{ $value }} ElasticUsers in {{ $labels.namespace }} are not ready: {{ $labels.reason }}.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/OperatorStuck.md
         # Somebody may have forgotten it.
         - alert: OperatorStuck

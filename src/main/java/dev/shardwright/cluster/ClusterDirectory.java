@@ -1,9 +1,11 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.elasticsearch.target.Target;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -20,6 +22,8 @@ public final class ClusterDirectory {
     private final Map<ResourceID, Entry> entries = new ConcurrentHashMap<>();
     private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
     private final Realms realms = new Realms();
+    /** Empty in a process without the controller of ElasticClusters. */
+    private volatile Optional<Cache<ElasticCluster>> resources = Optional.empty();
 
     /**
      * A running cluster.
@@ -46,19 +50,27 @@ public final class ClusterDirectory {
         return Optional.ofNullable(entries.get(new ResourceID(name, namespace)));
     }
 
-    /** The same for the cluster that a resource refers to; empty for an external cluster. */
-    public Optional<Entry> find(CustomResource<? extends HasCluster, ?> resource) {
-        return Optional.ofNullable(resource.getSpec().clusterRef())
-                .flatMap(ref -> find(resource.getMetadata().getNamespace(), ref.name()));
-    }
-
     /** Calls {@code changed} with each of these resources whose cluster has changed or was deleted. It must not block. */
     public <R extends CustomResource<? extends HasCluster, ?>> void onChange(
-            Cache<R> resources, Consumer<ResourceID> changed) {
-        listeners.add(cluster -> resources
+            Cache<R> dependents, Consumer<ResourceID> changed) {
+        listeners.add(cluster -> dependents
                 .list(r -> ClusterResources.cluster(r).contains(cluster))
                 .map(ResourceID::fromResource)
                 .forEach(changed));
+    }
+
+    /** The ElasticCluster in the cache of its controller, also if it was not reconciled yet. */
+    public Optional<ElasticCluster> resource(ResourceID id) {
+        return resources.flatMap(cache -> cache.get(id));
+    }
+
+    /** Whether that cache has all ElasticClusters. It does not while the operator starts or stops. */
+    public boolean isComplete() {
+        return !(resources.orElse(null) instanceof AbstractEventSource<?, ?> source) || source.isRunning();
+    }
+
+    void readFrom(Cache<ElasticCluster> cache) {
+        resources = Optional.of(cache);
     }
 
     public Realms realms() {

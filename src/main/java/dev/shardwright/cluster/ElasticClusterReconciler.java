@@ -77,6 +77,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     public List<EventSource<?, ElasticCluster>> prepareEventSources(EventSourceContext<ElasticCluster> context) {
         ClusterWiring wired = new ClusterWiring(context, client, clock, settings, monitor, directory, signal::changed);
         wiring = Optional.of(wired);
+        directory.readFrom(context.getPrimaryCache());
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());
         sources.add(signal);
         return sources;

@@ -24,6 +24,7 @@ public final class ConnectionPool implements AutoCloseable {
     private final Function<Target, DataApi.Connection> factory;
     private final Map<ClusterEndpoint, Entry> entries = new HashMap<>();
 
+    private final TargetClusters clusters = new TargetClusters(this::to);
     private boolean closed;
 
     private record Entry(DataApi.Connection connection, Instant used) {}
@@ -53,6 +54,11 @@ public final class ConnectionPool implements AutoCloseable {
         DataApi.Connection connection = entry == null ? factory.apply(endpoint.target()) : entry.connection();
         entries.put(endpoint, new Entry(connection, now));
         return connection;
+    }
+
+    /** The clusters for the workflows of all kinds, which share the limit of requests. */
+    public TargetClusters clusters() {
+        return clusters;
     }
 
     /** Cancels all requests. No more requests can be sent. */

@@ -52,8 +52,8 @@ public final class ErrorText {
     }
 
     /** The reason for a missing answer, with the name of the cluster instead of the address of one node. */
-    public static String noAnswer(ClusterResolver.Lookup lookup, String message) {
-        if (!(lookup instanceof ClusterResolver.Lookup.Found(var found))) {
+    public static String noAnswer(LinkState lookup, String message) {
+        if (!(lookup instanceof LinkState.Usable(var found))) {
             return message;
         }
         String text = message;

@@ -1,6 +1,6 @@
 package dev.shardwright.connection;
 
-import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 /** Sends the requests of one workflow to a cluster, and blocks until there is an answer. */
 public final class TargetCluster {
     private final TargetClusters clusters;
-    private final Supplier<ClusterResolver.Lookup> lookup;
+    private final Supplier<LinkState> lookup;
     private final Runnable check;
 
-    TargetCluster(TargetClusters clusters, Supplier<ClusterResolver.Lookup> lookup, Runnable check) {
+    TargetCluster(TargetClusters clusters, Supplier<LinkState> lookup, Runnable check) {
         this.clusters = clusters;
         this.lookup = lookup;
         this.check = check;
@@ -33,19 +33,19 @@ public final class TargetCluster {
             case Reply.Answer<T>(var value) -> value;
             case Reply.Failure<T>(var problem, var message) ->
                 throw new WaitingException(
-                        reason(problem), ErrorText.noAnswer(new ClusterResolver.Lookup.Found(endpoint), message));
+                        reason(problem), ErrorText.noAnswer(new LinkState.Usable(endpoint), message));
         };
     }
 
     /** The reason of the condition for a request without an answer. */
-    public static SnapshotReason reason(FailureKind problem) {
+    public static ConnectionReason reason(FailureKind problem) {
         return switch (problem) {
-            case UNAUTHORIZED, FORBIDDEN -> SnapshotReason.Unauthorized;
-            case TLS -> SnapshotReason.CertificateNotTrusted;
-            case BUSY -> SnapshotReason.Overloaded;
-            case NO_MASTER -> SnapshotReason.NoMaster;
-            case NO_ENDPOINT, UNREACHABLE, TIMED_OUT, UNAVAILABLE -> SnapshotReason.Unreachable;
-            case SERVER_ERROR, UNEXPECTED, MALFORMED -> SnapshotReason.UnexpectedAnswer;
+            case UNAUTHORIZED, FORBIDDEN -> ConnectionReason.Unauthorized;
+            case TLS -> ConnectionReason.CertificateNotTrusted;
+            case BUSY -> ConnectionReason.Overloaded;
+            case NO_MASTER -> ConnectionReason.NoMaster;
+            case NO_ENDPOINT, UNREACHABLE, TIMED_OUT, UNAVAILABLE -> ConnectionReason.Unreachable;
+            case SERVER_ERROR, UNEXPECTED, MALFORMED -> ConnectionReason.UnexpectedAnswer;
         };
     }
 
@@ -58,16 +58,13 @@ public final class TargetCluster {
     public static <T> T accepted(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Accepted<T>(var value) -> value;
-            case Outcome.Refused<T>(var why) -> throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+            case Outcome.Refused<T>(var why) -> throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
         };
     }
 
     /** The address of the cluster. If it is not known, the workflow must wait. */
     public ClusterEndpoint endpoint() {
         check.run();
-        return switch (lookup.get()) {
-            case ClusterResolver.Lookup.Found(var endpoint) -> endpoint;
-            case ClusterResolver.Lookup.Missing(var reason, var message) -> throw new WaitingException(reason, message);
-        };
+        return lookup.get().require();
     }
 }

@@ -27,7 +27,7 @@ public final class TargetClusters {
      * @param lookup finds the cluster before each request, because its address and credentials can change
      * @param check throws an exception when the workflow must end
      */
-    public TargetCluster at(Supplier<ClusterResolver.Lookup> lookup, Runnable check) {
+    public TargetCluster at(Supplier<LinkState> lookup, Runnable check) {
         return new TargetCluster(this, lookup, check);
     }
 

@@ -48,8 +48,7 @@ public final class ClusterContentReconciler
 
     @Override
     public List<EventSource<?, ClusterContent>> prepareEventSources(EventSourceContext<ClusterContent> context) {
-        references =
-                new KubernetesContentReferences(client, clock, directory, context.getPrimaryCache(), signal::changed);
+        references = new KubernetesContentReferences(client, clock, link, context.getPrimaryCache());
         directory.onChange(context.getPrimaryCache(), signal::changed);
         return List.of(signal);
     }

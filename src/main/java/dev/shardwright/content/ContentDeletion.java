@@ -80,7 +80,7 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
         ClusterContent content = run.resource();
         boolean hasReachedIt =
                 content.getStatus() != null && content.getStatus().clusterUUID() != null;
-        return references.mayNotKnowCluster(content) || (removes() ? isWithin(LONG) : hasReachedIt && isWithin(SHORT));
+        return removes() ? isWithin(LONG) : hasReachedIt && isWithin(SHORT);
     }
 
     /** The indices stay in the record, so that the resource does not create deleted ones if it comes back. */
@@ -119,6 +119,6 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
     @Override
     public ClusterContentStatus waiting(WaitingException why) {
         return new ContentReport(run.resource(), run.now())
-                .unknown(why.reason(), "the deletion waits for at most five minutes: " + why.getMessage());
+                .waiting(why.reason(), "the deletion waits for at most five minutes: " + why.getMessage());
     }
 }

@@ -2,21 +2,16 @@ package dev.shardwright.content;
 
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ContentReason;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import java.util.Optional;
 import java.util.Set;
 
 /** What a ClusterContent needs from Kubernetes. */
 interface ContentReferences {
-    ClusterResolver.Lookup cluster(ClusterContent content);
-
-    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
-    boolean mayNotKnowCluster(ClusterContent content);
+    LinkState cluster(ClusterContent content);
 
     /** Whether the resource can never reach its cluster again, by the answer of the API server. */
     boolean isClusterGone(ClusterContent content);
-
-    boolean isClusterHibernated(ClusterContent content);
 
     /** Distinguishes this Kubernetes cluster from others. It can change, but seldom. */
     String kubernetes();

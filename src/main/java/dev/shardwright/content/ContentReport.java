@@ -1,6 +1,6 @@
 package dev.shardwright.content;
 
-import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
@@ -8,14 +8,11 @@ import dev.shardwright.api.content.ClusterContentStatusBuilder;
 import dev.shardwright.api.content.ContentChange;
 import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.api.content.ContentReason;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,15 +21,9 @@ import java.util.stream.Stream;
 record ContentReport(ClusterContent resource, Instant now) {
     static final String READY = "Ready";
 
-    private static final String RECONCILING = ConditionType.Reconciling.name();
-    private static final String STALLED = ConditionType.Stalled.name();
-
     private static final int LISTED = 50;
     private static final int LONGEST_NAME = 280;
     private static final int LONGEST_MESSAGE = 600;
-
-    /** It is usual that a cluster does not answer while it starts, or that the operator's privileges arrive late. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
 
     /** The whole resource is refused. */
     ClusterContentStatus refused(ContentReason reason, String message) {
@@ -43,30 +34,13 @@ record ContentReport(ClusterContent resource, Instant now) {
                         .problems(List.of())
                         .warnings(List.of()),
                 "False",
-                STALLED,
                 reason,
                 message);
     }
 
     /** It is not known what the cluster has. */
-    ClusterContentStatus unknown(Reason reason, String message) {
-        boolean needsUser = reason == SnapshotReason.InvalidSpec || reason == SnapshotReason.CredentialsRefused;
-        boolean hasLasted = Conditions.find(resource, READY)
-                .filter(ready -> ready.getStatus().equals("Unknown"))
-                .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()))
-                .filter(since -> !now.isBefore(since.plus(LONGEST_WAIT)))
-                .isPresent();
-        return with(before(), "Unknown", needsUser || hasLasted ? STALLED : RECONCILING, reason, message);
-    }
-
-    /** Nobody must act. Ready is not Unknown, so that the time of the next wait begins when the cluster starts. */
-    ClusterContentStatus hibernated() {
-        return with(
-                before(),
-                "False",
-                null,
-                ContentReason.ClusterHibernated,
-                "the ElasticCluster is hibernated. The spec is applied when its nodes run again");
+    ClusterContentStatus waiting(Reason reason, String message) {
+        return with(before(), reason instanceof ConnectionReason link ? link.status() : "Unknown", reason, message);
     }
 
     /** The changes of the plan are about to be made. */
@@ -74,7 +48,6 @@ record ContentReport(ClusterContent resource, Instant now) {
         return with(
                 recorded(declared, plan),
                 "False",
-                RECONCILING,
                 ContentReason.Applying,
                 "applying " + changed(plan.changes()));
     }
@@ -85,7 +58,7 @@ record ContentReport(ClusterContent resource, Instant now) {
         String changes =
                 plan.changes().isEmpty() ? "nothing would change" : "these would change: " + changed(plan.changes());
         return plan.problems().isEmpty()
-                ? with(status, "True", null, ContentReason.DryRun, "spec.dryRun is true, and " + changes)
+                ? with(status, "True", ContentReason.DryRun, "spec.dryRun is true, and " + changes)
                 : stalled(status, plan);
     }
 
@@ -96,7 +69,6 @@ record ContentReport(ClusterContent resource, Instant now) {
             return with(
                     hasWritten ? recorded(declared, plan) : listed(declared, plan),
                     "False",
-                    RECONCILING,
                     ContentReason.WaitingForRestore,
                     restore.get().message() + ". These wait: " + changed(plan.changes()));
         }
@@ -112,7 +84,6 @@ record ContentReport(ClusterContent resource, Instant now) {
         return with(
                 recorded(declared, plan),
                 "True",
-                null,
                 ContentReason.Applied,
                 "the objects and settings of the spec are applied: " + declared.size() + warnings);
     }
@@ -126,7 +97,6 @@ record ContentReport(ClusterContent resource, Instant now) {
         return with(
                 status,
                 "False",
-                STALLED,
                 plan.problems().getFirst().reason(),
                 first.object() + ": " + first.message() + more);
     }
@@ -199,14 +169,9 @@ record ContentReport(ClusterContent resource, Instant now) {
                 : ClusterContentStatusBuilder.builder(resource.getStatus());
     }
 
-    /** @param derived Reconciling or Stalled, for Flux and Helm; null if nothing is left to do */
-    private ClusterContentStatus with(
-            ClusterContentStatusBuilder status, String ready, String derived, Reason reason, String message) {
+    private ClusterContentStatus with(ClusterContentStatusBuilder status, String ready, Reason reason, String message) {
         List<Condition> conditions =
-                new ArrayList<>(List.of(Conditions.of(resource, now, READY, ready, reason, message)));
-        if (derived != null) {
-            conditions.add(Conditions.of(resource, now, derived, "True", reason, message));
-        }
+                StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message)));
         return status.observedGeneration(resource.getMetadata().getGeneration())
                 .cluster(resource.getSpec().clusterName())
                 .conditions(conditions)

@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
  * in the cluster is written before and after the changes, and not for each of them.
  */
 final class ContentWorkflow implements Workflow<ClusterContentStatus> {
-    private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofSeconds(10);
 
     /** Drift is repaired within five minutes, also if one attempt fails. */
@@ -58,11 +57,6 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         if (excess.isPresent()) {
             run.write(report().refused(ContentReason.InvalidSpec, excess.get()));
             run.repeatAfter(NEVER);
-        } else if (references.mayNotKnowCluster(run.resource())) {
-            run.repeatAfter(POLL);
-        } else if (references.isClusterHibernated(run.resource())) {
-            run.write(report().hibernated());
-            run.repeatAfter(DRIFT);
         } else {
             reconcile(Declared.of(spec()));
         }
@@ -163,7 +157,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     public ClusterContentStatus waiting(WaitingException why) {
         return why.reason() == ContentReason.NameTaken
                 ? report().refused(ContentReason.NameTaken, why.getMessage())
-                : report().unknown(why.reason(), why.getMessage());
+                : report().waiting(why.reason(), why.getMessage());
     }
 
     private ClusterContentSpec spec() {

@@ -1,8 +1,8 @@
 package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ContentReason;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -176,7 +176,7 @@ final class ContentWriter {
                     ? Optional.of(text(why))
                     : Optional.empty();
         } catch (WaitingException e) {
-            if (e.reason() != SnapshotReason.UnexpectedAnswer) {
+            if (e.reason() != ConnectionReason.UnexpectedAnswer) {
                 throw e;
             }
             return Optional.of(e.getMessage());

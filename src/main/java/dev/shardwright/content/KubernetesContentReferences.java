@@ -6,11 +6,8 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.DeletedClusters;
-import dev.shardwright.connection.StartupGracePeriod;
-import dev.shardwright.connection.WatchedClusters;
+import dev.shardwright.connection.ClusterLink;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.secrets.SecretData;
@@ -29,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -41,50 +37,26 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     private final KubernetesClient client;
     private final InstantSource clock;
     private final Cache<ClusterContent> contents;
-    private final WatchedClusters clusters;
-    private final ClusterDirectory directory;
-    private final DeletedClusters deleted;
-    private final StartupGracePeriod gracePeriod;
+    private final ClusterLink link;
     private final EventWriter events;
 
-    /** @param changed called with each ClusterContent whose Secrets have changed */
     KubernetesContentReferences(
-            KubernetesClient client,
-            InstantSource clock,
-            ClusterDirectory directory,
-            Cache<ClusterContent> contents,
-            Consumer<ResourceID> changed) {
+            KubernetesClient client, InstantSource clock, ClusterLink link, Cache<ClusterContent> contents) {
         this.client = client;
         this.clock = clock;
         this.contents = contents;
-        this.clusters = new WatchedClusters(client, directory, changed);
-        this.directory = directory;
-        this.deleted = new DeletedClusters(client);
-        this.gracePeriod = new StartupGracePeriod(clock, deleted::isGone);
+        this.link = link;
         this.events = new EventWriter(client);
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(ClusterContent content) {
-        return clusters.of(ResourceID.fromResource(content), content.getSpec());
-    }
-
-    @Override
-    public boolean mayNotKnowCluster(ClusterContent content) {
-        return gracePeriod.mayNotKnow(cluster(content));
+    public LinkState cluster(ClusterContent content) {
+        return link.state(content, content.getSpec());
     }
 
     @Override
     public boolean isClusterGone(ClusterContent content) {
-        return deleted.isGone(namespace(content), content.getSpec().clusterRef());
-    }
-
-    @Override
-    public boolean isClusterHibernated(ClusterContent content) {
-        return directory
-                .find(content)
-                .filter(ClusterDirectory.Entry::hibernated)
-                .isPresent();
+        return link.isDeleted(content, content.getSpec());
     }
 
     /** Kubernetes has no identity that every user may read. The authority of its API server is the nearest to one. */
@@ -159,15 +131,5 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
 
     private static String namespace(ClusterContent content) {
         return content.getMetadata().getNamespace();
-    }
-
-    @Override
-    public void forget(ResourceID content) {
-        clusters.forget(content);
-    }
-
-    @Override
-    public void close() {
-        clusters.close();
     }
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.kibana;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.Urgency;
 import dev.shardwright.kibana.plan.Finding;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +20,8 @@ final class Intervals {
 
     /** How long an answer of the cluster is valid. */
     static Duration ofAnswer(KibanaView view, KibanaCluster cluster) {
-        return view.isSettled() && !cluster.hasNewLogin(view) ? STEADY : WAITING;
+        boolean isSteady = view.isSettled() && !cluster.hasNewLogin(view);
+        return isSteady || cluster.link().is(ConnectionReason.ClusterHibernated) ? STEADY : WAITING;
     }
 
     /** When a user must do something, an event usually reports it. So the operator tries again less often. */
@@ -26,6 +29,6 @@ final class Intervals {
         if (findings.isEmpty()) {
             return maxAge;
         }
-        return findings.stream().allMatch(f -> f.reason().isActionNeeded()) ? STEADY : WAITING;
+        return findings.stream().anyMatch(f -> f.reason().urgency() == Urgency.Later) ? WAITING : STEADY;
     }
 }

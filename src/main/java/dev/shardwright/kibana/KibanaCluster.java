@@ -1,11 +1,13 @@
 package dev.shardwright.kibana;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.ExplainedReason;
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.cluster.KibanaTrust;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.ClusterResolver.Lookup;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
@@ -13,67 +15,61 @@ import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.Login;
 import dev.shardwright.kibana.resources.Connection;
 import dev.shardwright.kubernetes.Names;
-import io.fabric8.kubernetes.api.model.Secret;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * The cluster of a Kibana.
  *
- * @param lookup where requests of the operator go
+ * @param link where requests of the operator go
  * @param login the user of Kibana in an external cluster; empty for an ElasticCluster, where the operator creates it
  * @param problem why Kibana cannot use the cluster
  */
-record KibanaCluster(Lookup lookup, Optional<Login> login, Optional<Finding> problem) {
+record KibanaCluster(LinkState link, Optional<Login> login, Optional<Finding> problem) {
     private static final String CREDENTIALS = "spec.external.credentialsSecretName: ";
 
-    /** @param secrets the Secrets in the spec */
-    static KibanaCluster of(Kibana kibana, ClusterResolver clusters, Map<String, Optional<Secret>> secrets) {
-        KibanaSpec spec = kibana.getSpec();
-        if (spec.clusterRef() != null) {
-            Lookup lookup = clusters.find(kibana.getMetadata().getNamespace(), spec.clusterRef());
-            return new KibanaCluster(
-                    lookup,
-                    Optional.empty(),
-                    lookup instanceof Lookup.Missing missing
-                            ? Optional.of(new Finding(KibanaReason.WaitingForCluster, missing.message()))
-                            : Optional.empty());
+    static KibanaCluster of(Kibana kibana, LinkState link) {
+        boolean isExternal = kibana.getSpec().clusterRef() == null;
+        if (link instanceof LinkState.Unusable(var reason, var message)) {
+            return refused(link, reason(reason, isExternal), message);
         }
-        Lookup lookup = ClusterResolver.find(spec.external(), secrets);
-        return switch (lookup) {
-            case Lookup.Found(var endpoint) ->
-                external(lookup, endpoint.target().authentication());
-            case Lookup.Missing missing ->
-                refused(
-                        lookup,
-                        missing.isInvalidSpec() ? KibanaReason.InvalidSpec : KibanaReason.SecretMissing,
-                        missing.message());
-        };
+        if (isExternal && link instanceof LinkState.Usable(var endpoint)) {
+            return external(link, endpoint.target().authentication());
+        }
+        return new KibanaCluster(link, Optional.empty(), Optional.empty());
     }
 
-    private static KibanaCluster external(Lookup lookup, Authentication authentication) {
+    private static ExplainedReason reason(Reason ofLink, boolean isExternal) {
+        if (isExternal) {
+            return ofLink == ConnectionReason.InvalidSpec ? KibanaReason.InvalidSpec : KibanaReason.SecretMissing;
+        }
+        return ofLink == ConnectionReason.ClusterHibernated
+                ? ConnectionReason.ClusterHibernated
+                : KibanaReason.WaitingForCluster;
+    }
+
+    private static KibanaCluster external(LinkState link, Authentication authentication) {
         if (!(authentication instanceof Authentication.Basic(String user, String password))) {
             return refused(
-                    lookup,
+                    link,
                     KibanaReason.SecretMissing,
                     CREDENTIALS + "Kibana needs a Secret with username and password");
         }
         return user.equals("elastic")
                 ? refused(
-                        lookup,
+                        link,
                         KibanaReason.InvalidSpec,
                         CREDENTIALS
                                 + "Kibana does not start with the user elastic: use a user with the role kibana_system")
-                : new KibanaCluster(lookup, Optional.of(new Login(user, password)), Optional.empty());
+                : new KibanaCluster(link, Optional.of(new Login(user, password)), Optional.empty());
     }
 
-    private static KibanaCluster refused(Lookup lookup, KibanaReason reason, String message) {
-        return new KibanaCluster(lookup, Optional.empty(), Optional.of(new Finding(reason, message)));
+    private static KibanaCluster refused(LinkState link, ExplainedReason reason, String message) {
+        return new KibanaCluster(link, Optional.empty(), Optional.of(new Finding(reason, message)));
     }
 
     /** Where the operator sends its requests; empty if there is a problem. */
     Optional<Target> target() {
-        return problem.isEmpty() ? lookup.asOptional().map(endpoint -> endpoint.target()) : Optional.empty();
+        return problem.isEmpty() ? link.asOptional().map(endpoint -> endpoint.target()) : Optional.empty();
     }
 
     /** The user that the pods are to have; empty if none is stored. */

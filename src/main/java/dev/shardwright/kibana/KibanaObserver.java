@@ -5,8 +5,7 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterResources;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Target;
@@ -28,23 +27,22 @@ final class KibanaObserver {
     private final KubernetesClient client;
     private final KibanaCaches caches;
     private final NamedSecrets secrets;
-    private final ClusterResolver clusters;
+    private final ClusterLink link;
     private final ClusterPoll poll;
-    private final StartupGracePeriod gracePeriod;
+    
 
     KibanaObserver(
             KubernetesClient client,
             KibanaCaches caches,
             NamedSecrets secrets,
-            ClusterResolver clusters,
-            ClusterPoll poll,
-            StartupGracePeriod gracePeriod) {
+            ClusterLink link,
+            ClusterPoll poll) {
         this.client = client;
         this.caches = caches;
         this.secrets = secrets;
-        this.clusters = clusters;
+        this.link = link;
         this.poll = poll;
-        this.gracePeriod = gracePeriod;
+        
     }
 
     KibanaObservation observe(Kibana kibana, Instant now) {
@@ -86,12 +84,11 @@ final class KibanaObserver {
 
     /** The cluster is not asked while there are orphans, because nothing is decided before their adoption. */
     private ObservedCluster cluster(KibanaView view) {
-        KibanaCluster access = KibanaCluster.of(view.kibana(), clusters, view.secrets());
-        boolean mayExist = gracePeriod.mayNotKnow(access.lookup());
+        KibanaCluster access = KibanaCluster.of(view.kibana(), link.state(view.kibana(), view.spec()));
         Optional<Reply<ClusterPoll.State>> answer =
                 access.target().filter(any -> view.orphans().isEmpty()).flatMap(target -> ask(view, access, target));
         return new ObservedCluster(
-                access, mayExist, answer, answer.flatMap(Reply::asOptional).flatMap(facts -> goal(view, facts)));
+                access, answer, answer.flatMap(Reply::asOptional).flatMap(facts -> goal(view, facts)));
     }
 
     private Optional<Reply<ClusterPoll.State>> ask(KibanaView view, KibanaCluster access, Target target) {

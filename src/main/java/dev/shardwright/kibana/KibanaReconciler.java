@@ -1,23 +1,18 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaStatus;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.DeletedClusters;
-import dev.shardwright.connection.StartupGracePeriod;
+import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.reconcile.ChangeSignal;
 import dev.shardwright.kubernetes.reconcile.ReconcileLock;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
-import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.ErrorReporter;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -52,6 +47,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
     private final String registry;
     private final ChangeSignal<Kibana> signal = new ChangeSignal<>(this::forget);
     private final NamedSecrets secrets;
+    private final ClusterLink link;
     private final ClusterPoll poll;
     private final KibanaCaches caches = new KibanaCaches();
     private final ReconcileLock lock = new ReconcileLock();
@@ -74,13 +70,8 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
         this.registry = settings.containerRegistry();
         this.secrets = new NamedSecrets(client, signal::changed);
         this.poll = new ClusterPoll(clock, signal::changed);
-        this.observer = new KibanaObserver(
-                client,
-                caches,
-                secrets,
-                new ClusterResolver(directory),
-                poll,
-                new StartupGracePeriod(clock, new DeletedClusters(client)::isGone));
+        this.link = new ClusterLink(client, clock, directory, signal::changed);
+        this.observer = new KibanaObserver(client, caches, secrets, link, poll);
         this.actions = new KibanaActions(client, caches);
         this.statuses = new StatusApply<>(client, Kibana::new);
         this.events = new EventWriter(client);
@@ -113,32 +104,9 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
         KibanaReport report = KibanaReport.of(seen.view(), outcome);
         report.status().filter(status -> !status.equals(kibana.getStatus())).ifPresent(status -> {
             statuses.write(kibana, status, context);
-            writeEvents(kibana, status, now);
+            events.writeChanges(kibana, status.conditions(), now);
         });
         return UpdateControl.<Kibana>noUpdate().rescheduleAfter(report.next());
-    }
-
-    /** An event for each new reason of Ready, and for each new problem. */
-    private void writeEvents(Kibana kibana, KibanaStatus status, Instant now) {
-        for (Condition condition : status.conditions()) {
-            boolean isProblem = condition.getType().equals("Stalled")
-                    && condition.getStatus().equals("True");
-            boolean isNew = Conditions.find(kibana, condition.getType())
-                    .filter(c -> c.getReason().equals(condition.getReason()))
-                    .isEmpty();
-            if (isNew && (isProblem || (condition.getType().equals("Ready") && !isActionNeeded(condition)))) {
-                events.write(
-                        kibana,
-                        isProblem ? EventWriter.Type.Warning : EventWriter.Type.Normal,
-                        condition::getReason,
-                        condition.getMessage(),
-                        now);
-            }
-        }
-    }
-
-    private static boolean isActionNeeded(Condition ready) {
-        return KibanaReason.valueOf(ready.getReason()).isActionNeeded();
     }
 
     @Override
@@ -148,6 +116,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
 
     private void forget(ResourceID id) {
         secrets.forget(id);
+        link.forget(id);
         poll.forget(id);
         actions.forget(id);
     }
@@ -156,5 +125,6 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
     @PreDestroy
     public void close() {
         secrets.close();
+        link.close();
     }
 }

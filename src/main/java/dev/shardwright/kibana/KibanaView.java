@@ -3,7 +3,6 @@ package dev.shardwright.kibana;
 import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
-import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Login;
@@ -67,7 +66,7 @@ record KibanaView(
         names.add(keysSecret(kibana));
         spec.secureSettings().stream().map(SecureSettingsRef::secretName).forEach(names::add);
         Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
-        names.addAll(ClusterResolver.secrets(spec));
+        
         return names;
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.connection.ErrorText;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kibana.plan.Finding;
@@ -16,19 +17,23 @@ import java.util.Optional;
  * What is known about the cluster of a Kibana.
  *
  * @param access how the operator and Kibana reach it
- * @param mayExist whether the operator has just started, and may not have seen the cluster yet
  * @param answer empty if the cluster cannot be asked, or has not answered yet
  * @param goal the version in the spec of the cluster. It is read only while Kibana is to be newer than the nodes
  */
 record ObservedCluster(
         KibanaCluster access,
-        boolean mayExist,
+        
         Optional<Reply<ClusterPoll.State>> answer,
         Optional<ElasticVersion> goal) {
 
+    /** Whether the operator has just started, and has not seen the cluster yet. */
+    boolean mayExist() {
+        return access.link() instanceof LinkState.NotSeenYet;
+    }
+
     /** Whether there is an answer, or a reason why none will come. */
     boolean isKnown() {
-        return !mayExist && (access.target().isEmpty() || answer.isPresent());
+        return !mayExist() && (access.target().isEmpty() || answer.isPresent());
     }
 
     Optional<ClusterPoll.State> facts() {
@@ -86,7 +91,7 @@ record ObservedCluster(
                         view.running().isPresent()
                                 ? KibanaReason.ElasticsearchUnavailable
                                 : KibanaReason.WaitingForCluster,
-                        "Elasticsearch does not answer: " + ErrorText.noAnswer(access.lookup(), message)));
+                        "Elasticsearch does not answer: " + ErrorText.noAnswer(access.link(), message)));
         };
     }
 

@@ -1,6 +1,6 @@
 package dev.shardwright.lifecycle;
 
-import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.workflow.WaitingException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ record EachIndex<T>(List<T> answers, Map<String, String> failures) {
         try {
             answers.addAll(request.apply(indices));
         } catch (WaitingException e) {
-            boolean answered = e.reason() == SnapshotReason.Refused || e.reason() == SnapshotReason.UnexpectedAnswer;
+            boolean answered = e.reason() == ConnectionReason.Refused || e.reason() == ConnectionReason.UnexpectedAnswer;
             if (!answered || failures.size() == MOST_FAILURES) {
                 throw e;
             }

@@ -47,7 +47,7 @@ public final class IndexLifecycleReconciler
 
     @Override
     public List<EventSource<?, IndexLifecycle>> prepareEventSources(EventSourceContext<IndexLifecycle> context) {
-        references = new KubernetesLifecycleReferences(client, clock, directory, signal::changed);
+        references = new KubernetesLifecycleReferences(client, clock, link);
         directory.onChange(context.getPrimaryCache(), signal::changed);
         return List.of(signal);
     }

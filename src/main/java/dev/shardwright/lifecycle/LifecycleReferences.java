@@ -2,16 +2,13 @@ package dev.shardwright.lifecycle;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import java.util.Optional;
 
 /** What an IndexLifecycle needs from Kubernetes. */
 interface LifecycleReferences {
     /** The cluster with the indices. */
-    ClusterResolver.Lookup cluster(IndexLifecycle lifecycle);
-
-    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
-    boolean mayNotKnowCluster(IndexLifecycle lifecycle);
+    LinkState cluster(IndexLifecycle lifecycle);
 
     /** The change of the cluster's nodes that is in progress; empty if there is none. */
     Optional<String> changing(IndexLifecycle lifecycle);

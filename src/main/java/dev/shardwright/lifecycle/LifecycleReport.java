@@ -1,5 +1,6 @@
 package dev.shardwright.lifecycle;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
@@ -12,7 +13,7 @@ import dev.shardwright.api.lifecycle.PlannedStep;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.kubernetes.status.DeploymentHealth;
+import dev.shardwright.kubernetes.status.StalledRule;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,8 +34,9 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
     }
 
     /** It is not known what must be done. */
-    IndexLifecycleStatus unknown(Reason reason, String message) {
-        return with(before().current(), before().next(), before().kept(), "Unknown", reason, message);
+    IndexLifecycleStatus waiting(Reason reason, String message) {
+        String ready = reason instanceof ConnectionReason link ? link.status() : "Unknown";
+        return with(before().current(), before().next(), before().kept(), ready, reason, message);
     }
 
     /**
@@ -163,7 +165,7 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .current(current)
                 .next(next)
                 .kept(kept)
-                .conditions(DeploymentHealth.withStalled(Conditions.of(resource, now, READY, ready, reason, message)))
+                .conditions(StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message))))
                 .build();
     }
 

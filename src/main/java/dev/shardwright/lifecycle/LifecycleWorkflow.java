@@ -1,12 +1,13 @@
 package dev.shardwright.lifecycle;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.LifecycleReason;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -42,7 +43,6 @@ import java.util.stream.Stream;
  */
 final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private static final Duration AT_ONCE = Duration.ofMillis(1);
-    private static final Duration POLL = Duration.ofSeconds(1);
 
     private static final Duration BUSY = Duration.ofSeconds(20);
     private static final Duration MERGING = Duration.ofMinutes(1);
@@ -66,8 +66,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private static final String COMPARE = "Compare";
 
     /** With these reasons, only this change is not possible. */
-    private static final Set<SnapshotReason> OF_ONE_CHANGE =
-            Set.of(SnapshotReason.Refused, SnapshotReason.UnexpectedAnswer);
+    private static final Set<Reason> OF_ONE_CHANGE =
+            Set.of(ConnectionReason.Refused, ConnectionReason.UnexpectedAnswer);
 
     private final WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run;
     private final LifecycleReferences references;
@@ -88,10 +88,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     @Override
     public void run() {
-        if (references.mayNotKnowCluster(run.resource())) {
-            run.repeatAfter(POLL);
-            return;
-        }
+        
         IndexLifecycleSpec spec = run.resource().getSpec();
         ParsedSpec parsed = ParsedSpec.of(spec);
         if (isDeletionPending()) {
@@ -190,7 +187,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 case Delete -> delete(step, plan, parsed);
             }
         } catch (WaitingException e) {
-            if (!(e.reason() instanceof SnapshotReason reason) || !OF_ONE_CHANGE.contains(reason)) {
+            if (!OF_ONE_CHANGE.contains(e.reason())) {
                 throw e;
             }
             failed(step, LifecycleReason.ChangeFailed, e.getMessage(), RETRY);
@@ -335,7 +332,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     @Override
     public IndexLifecycleStatus waiting(WaitingException why) {
-        return report().unknown(why.reason(), why.getMessage());
+        return report().waiting(why.reason(), why.getMessage());
     }
 
     private LifecycleReport report() {

@@ -1,5 +1,6 @@
 package dev.shardwright.user;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
@@ -9,6 +10,7 @@ import dev.shardwright.cluster.users.AccessRule;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.cluster.users.Accounts.Distributed;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.UserNames;
@@ -52,7 +54,7 @@ final class ClusterUsers implements AutoCloseable {
     private final Surroundings around;
     private final SecretLookup secrets;
     private final Reports reports;
-    private final Instant started;
+    
 
     private String uid = "";
     private AccountStore store;
@@ -82,7 +84,7 @@ final class ClusterUsers implements AutoCloseable {
         this.around = around;
         this.secrets = new SecretLookup(around.objects());
         this.reports = new Reports(around.objects(), around.clock());
-        this.started = now();
+        
     }
 
     /** Returns the time until the next round; empty if only an event can make one necessary. */
@@ -99,7 +101,7 @@ final class ClusterUsers implements AutoCloseable {
         if (cluster.isEmpty()) {
             users.forEach(user ->
                     reports.write(user, UserReport.notReady(AdmissionRule.withoutCluster(user)), Optional.empty()));
-            return reports.hasFailed() ? Optional.of(IDLE) : Optional.empty();
+            return users.isEmpty() ? Optional.empty() : Optional.of(IDLE); // The users become Stalled after some time.
         }
         if (!Unreadable.in(cluster.get()).isEmpty()) {
             return Optional.of(IDLE); // a grant may be missing from it
@@ -139,6 +141,7 @@ final class ClusterUsers implements AutoCloseable {
     private final class Round {
         private final ElasticCluster cluster;
         private final Optional<Realm> realm;
+        private final LinkState link = around.objects().link(id);
         private final List<ElasticUser> users;
         private List<ElasticUser> admitted;
         private Accounts accounts;
@@ -209,8 +212,7 @@ final class ClusterUsers implements AutoCloseable {
             if (store.exists()) {
                 sweep.run(connection, cluster, accounts, now()).ifPresent(this::doubtKeysBesides);
             }
-            results.forEach(
-                    result -> reports.write(result.user(), result.report(), Optional.of(account(result.user()))));
+            results.forEach(result -> write(result.user(), result.report()));
             boolean busy = results.size() < admitted.size()
                     || results.stream().anyMatch(result -> endsSoon(result.user(), result.report()));
             return busy ? SOON : Collections.min(List.of(IDLE, sweep.pause(now())));
@@ -301,10 +303,19 @@ final class ClusterUsers implements AutoCloseable {
         private void reportWithoutNodes(Optional<Finding> unsaved) {
             Finding why = unsaved.orElseGet(() -> Finding.waiting(
                     UserReason.WaitingForCluster, "The login cannot be checked: no node of the cluster runs"));
-            boolean mayRun = now().isBefore(started.plus(AccountRule.LOADING));
+            boolean mayRun = link instanceof LinkState.NotSeenYet;
             admitted.stream()
                     .filter(user -> !mayRun || account(user).issue().isEmpty())
-                    .forEach(user -> reports.write(user, UserReport.notReady(why), Optional.of(account(user))));
+                    .forEach(user -> write(user, UserReport.notReady(why)));
+        }
+
+        private void write(ElasticUser user, UserReport report) {
+            UserReport shown = report;
+            if (link instanceof LinkState.Unusable(var reason, var message)
+                    && reason == ConnectionReason.ClusterHibernated) {
+                shown = report.hibernated(message);
+            }
+            reports.write(user, shown, Optional.of(account(user)));
         }
 
         private Set<String> reportedAsMissing() {

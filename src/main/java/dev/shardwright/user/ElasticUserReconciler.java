@@ -4,6 +4,7 @@ import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.Realms;
+import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.elasticsearch.security.HttpSecurity;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.reconcile.ChangeSignal;
@@ -46,6 +47,7 @@ public final class ElasticUserReconciler implements Reconciler<ElasticUser>, Aut
     private final KubernetesClient client;
     private final InstantSource clock;
     private final Realms realms;
+    private final ClusterLink link;
     private final ErrorReporter<ElasticUser, ElasticUserStatus> errors;
     private final ChangeSignal<ElasticUser> signal = new ChangeSignal<>(this::deleted);
     private final ClusterLoops loops = new ClusterLoops(this::usersOf);
@@ -61,12 +63,13 @@ public final class ElasticUserReconciler implements Reconciler<ElasticUser>, Aut
         this.client = client;
         this.clock = clock;
         this.realms = directory.realms();
+        this.link = new ClusterLink(client, clock, directory, signal::changed);
         this.errors = new ErrorReporter<>(client, clock, ElasticUser::new, ElasticUserStatus.class, UserReport.READY);
     }
 
     @Override
     public List<EventSource<?, ElasticUser>> prepareEventSources(EventSourceContext<ElasticUser> context) {
-        KubernetesUserObjects created = new KubernetesUserObjects(client, clock, context);
+        KubernetesUserObjects created = new KubernetesUserObjects(client, clock, link, context);
         objects = Optional.of(created);
         // A cluster can have API keys of users that were deleted while no operator ran.
         realms.onChange(loops::wake);
@@ -107,5 +110,6 @@ public final class ElasticUserReconciler implements Reconciler<ElasticUser>, Aut
     @PreDestroy
     public void close() {
         loops.close();
+        link.close();
     }
 }

@@ -1,18 +1,26 @@
 package dev.shardwright.user;
 
-import dev.shardwright.api.user.UserReason;
+import dev.shardwright.api.ExplainedReason;
+import dev.shardwright.api.Urgency;
+import dev.shardwright.kubernetes.status.StalledRule;
 
 /**
  * Why a user is not ready, or what is still to do for it.
  *
  * @param stalled whether only a person can end it
  */
-record Finding(UserReason reason, String message, boolean stalled) {
-    static Finding waiting(UserReason reason, String message) {
+record Finding(ExplainedReason reason, String message, boolean stalled) {
+    static Finding waiting(ExplainedReason reason, String message) {
         return new Finding(reason, message, false);
     }
 
-    static Finding stalled(UserReason reason, String message) {
+    static Finding stalled(ExplainedReason reason, String message) {
         return new Finding(reason, message, true);
+    }
+
+    /** A problem that can still end by itself, such as a new role that is missing, needs a person only if it lasts. */
+    StalledRule.Wait asWait() {
+        Urgency ofReason = reason.isActionNeeded() ? Urgency.Later : reason.urgency();
+        return new StalledRule.Wait(reason, message, stalled ? Urgency.AtOnce : ofReason);
     }
 }

@@ -1,21 +1,20 @@
 package dev.shardwright.user;
 
-import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserSpec;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.api.user.UserClusterRef;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.connection.ClusterLink;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.ServerSideApply;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.kubernetes.cache.LabelledObjects;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
-import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -41,6 +40,7 @@ import java.util.stream.Stream;
 final class KubernetesUserObjects implements UserObjects {
     private final KubernetesClient client;
     private final InstantSource clock;
+    private final ClusterLink link;
     private final IndexerResourceCache<ElasticUser> users;
     private final InformerEventSource<ElasticCluster, ElasticUser> clusters;
     private final LabelledObjects<ElasticUser> secrets;
@@ -53,9 +53,10 @@ final class KubernetesUserObjects implements UserObjects {
     private record Written(Set<String> replacedVersions, ElasticUser user) {}
 
     /** Creates the caches; the framework starts them. */
-    KubernetesUserObjects(KubernetesClient client, InstantSource clock, EventSourceContext<ElasticUser> context) {
+    KubernetesUserObjects(KubernetesClient client, InstantSource clock, ClusterLink link, EventSourceContext<ElasticUser> context) {
         this.client = client;
         this.clock = clock;
+        this.link = link;
         this.users = context.getPrimaryCache();
         this.clusters = new InformerEventSource<>(
                 InformerConfigurations.on(ElasticCluster.class, ElasticUser.class)
@@ -96,6 +97,11 @@ final class KubernetesUserObjects implements UserObjects {
     @Override
     public Optional<ElasticCluster> cluster(ResourceID cluster) {
         return clusters.get(cluster);
+    }
+
+    @Override
+    public LinkState link(ResourceID cluster) {
+        return link.state(cluster);
     }
 
     @Override
@@ -157,19 +163,7 @@ final class KubernetesUserObjects implements UserObjects {
     }
 
     private void writeEvents(ElasticUser user, ElasticUserStatus status) {
-        for (Condition condition : status.conditions()) {
-            boolean isNew = Conditions.find(user, condition.getType())
-                    .filter(before -> before.getReason().equals(condition.getReason()))
-                    .isEmpty();
-            if (isNew
-                    && condition.getStatus().equals("True")
-                    && !condition.getType().equals(ConditionType.Reconciling.name())) {
-                EventWriter.Type type = condition.getType().equals(UserReport.STALLED)
-                        ? EventWriter.Type.Warning
-                        : EventWriter.Type.Normal;
-                events.write(user, type, condition::getReason, condition.getMessage(), clock.instant());
-            }
-        }
+        events.writeChanges(user, status.conditions(), clock.instant());
         String before = user.getStatus() == null ? null : user.getStatus().issued();
         if (before != null && status.issued() != null && !before.equals(status.issued())) {
             events.write(

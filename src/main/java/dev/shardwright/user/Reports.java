@@ -36,7 +36,6 @@ final class Reports {
     private final UserObjects objects;
     private final InstantSource clock;
     private final Map<String, Failure> failures = new HashMap<>();
-    private boolean failed;
 
     private record Failure(Finding finding, Instant since, Instant again) {}
 
@@ -53,13 +52,8 @@ final class Reports {
     }
 
     void begin(List<ElasticUser> users) {
-        failed = false;
+        
         failures.keySet().retainAll(users.stream().map(Reports::version).collect(Collectors.toSet()));
-    }
-
-    /** Whether a status of this round could not be written. */
-    boolean hasFailed() {
-        return failed;
     }
 
     /** Whether a Secret lacks a change that it will probably get. */
@@ -107,7 +101,7 @@ final class Reports {
         try {
             objects.report(user, status);
         } catch (KubernetesClientException e) {
-            failed = true;
+            
             if (!ApiErrors.isOutdated(e)) {
                 LOG.warn(
                         "status of ElasticUser {} could not be written: {}",

@@ -3,6 +3,7 @@ package dev.shardwright.user;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
+import dev.shardwright.connection.LinkState;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
@@ -15,6 +16,8 @@ interface UserObjects {
 
     /** From the cache. */
     Optional<ElasticCluster> cluster(ResourceID cluster);
+
+    LinkState link(ResourceID cluster);
 
     /** The users that name this cluster, from the cache. */
     List<ElasticUser> users(ResourceID cluster);

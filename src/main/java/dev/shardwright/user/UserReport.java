@@ -1,13 +1,14 @@
 package dev.shardwright.user;
 
-import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
  */
 record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<String> missingRoles) {
     static final String READY = ConditionType.Ready.name();
-    private static final String RECONCILING = ConditionType.Reconciling.name();
     static final String STALLED = ConditionType.Stalled.name();
 
     static UserReport notReady(Finding why) {
@@ -33,6 +33,14 @@ record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<Strin
     static boolean wasReady(ElasticUser user) {
         return Conditions.isTrue(user, READY)
                 && user.getMetadata().getGeneration().equals(user.getStatus().observedGeneration());
+    }
+
+    /** The report while the cluster is hibernated. No node checks the login, so only a problem that needs a person stays. */
+    UserReport hibernated(String message) {
+        boolean needsPerson = open().filter(finding -> finding.stalled() && finding.reason() != UserReason.NotAccepted)
+                .isPresent();
+        Finding why = Finding.waiting(ConnectionReason.ClusterHibernated, message);
+        return needsPerson ? this : new UserReport(Optional.of(why), Optional.empty(), missingRoles);
     }
 
     /** The finding for the conditions Reconciling and Stalled. */
@@ -58,17 +66,9 @@ record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<Strin
     private List<Condition> conditions(ElasticUser user, Instant now) {
         Finding ready = notReady.orElseGet(() -> Finding.waiting(
                 UserReason.Available, "Every node accepts the login in the Secret " + user.secretName()));
-        return List.of(
-                Conditions.of(user, now, READY, ready.reason().status(), ready.reason(), ready.message()),
-                open().filter(finding -> !finding.stalled())
-                        .map(finding ->
-                                Conditions.of(user, now, RECONCILING, "True", finding.reason(), finding.message()))
-                        .orElseGet(() -> Conditions.of(
-                                user, now, RECONCILING, "False", ConditionReason.Done, "No change is in progress")),
-                open().filter(Finding::stalled)
-                        .map(finding -> Conditions.of(user, now, STALLED, "True", finding.reason(), finding.message()))
-                        .orElseGet(() -> Conditions.of(
-                                user, now, STALLED, "False", ConditionReason.NoActionNeeded, "No action needed")));
+        Condition result = Conditions.of(user, now, READY, ready.reason().status(), ready.reason(), ready.message());
+        List<StalledRule.Wait> waits = open().map(Finding::asWait).stream().toList();
+        return StalledRule.withBoth(user, now, StalledRule.with(user, now, List.of(result), waits));
     }
 
     private static String text(Optional<Instant> time) {

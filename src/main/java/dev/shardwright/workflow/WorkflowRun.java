@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public final class WorkflowRun<R extends CustomResource<?, S>, S> {
     private static final Duration PAUSE = Duration.ofSeconds(10);
-    private static final Duration AFTER_CONFLICT = Duration.ofSeconds(1);
+    private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration BETWEEN_SMALL_STEPS = Duration.ofSeconds(10);
 
     private final Function<WorkflowRun<R, S>, Workflow<S>> workflows;
@@ -138,7 +138,7 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
         } catch (RuntimeException | Error e) {
             clock.check();
             boolean isOutdated = e instanceof KubernetesClientException refused && ApiErrors.isOutdated(refused);
-            return Optional.of(isOutdated ? AFTER_CONFLICT : store.failed(resource, e));
+            return Optional.of(isOutdated ? SOON : store.failed(resource, e));
         }
     }
 
@@ -149,6 +149,8 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
         } catch (WaitingException e) {
             write(workflow.waiting(e));
             return repeat.or(() -> Optional.of(PAUSE));
+        } catch (NotKnownYetException e) {
+            return Optional.of(SOON);
         }
     }
 }

@@ -21,7 +21,7 @@ final class ArgoCdConfig {
 
     private ArgoCdConfig() {}
 
-    static String yaml(List<String> kinds) {
+    static String yaml(String health, List<String> kinds) {
         StringBuilder text = new StringBuilder("""
                 # Generated from deploy/argocd/shardwright.dev: do not edit, run make crds.
                 # Adds the health and the actions of our kinds to Argo CD: docs/argo-cd.md
@@ -34,7 +34,7 @@ final class ArgoCdConfig {
                 data:
                 """);
         text.append(KEY.formatted("health", kinds.getFirst(), "&health |"))
-                .append(script(Path.of("_", "health.lua"), 4));
+                .append(indented(health, 4));
         kinds.stream().skip(1).forEach(kind -> text.append(KEY.formatted("health", kind, "*health")));
         kinds.stream().filter(kind -> Files.exists(SCRIPTS.resolve(kind))).forEach(kind -> text.append(
                         KEY.formatted("actions", kind, "|"))
@@ -53,12 +53,15 @@ final class ArgoCdConfig {
 
     private static String script(Path file, int indent) {
         try {
-            return Files.readString(SCRIPTS.resolve(file))
-                    .lines()
-                    .map(line -> line.isEmpty() ? "\n" : " ".repeat(indent) + line + "\n")
-                    .collect(joining());
+            return indented(Files.readString(SCRIPTS.resolve(file)), indent);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static String indented(String script, int indent) {
+        return script.lines()
+                .map(line -> line.isEmpty() ? "\n" : " ".repeat(indent) + line + "\n")
+                .collect(joining());
     }
 }

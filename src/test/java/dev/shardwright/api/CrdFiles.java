@@ -80,10 +80,11 @@ final class CrdFiles {
         files.putAll(KindLists.files(crds, HEADER));
         files.put(Path.of("docs/reference.md"), CrdReference.of(crds.toArray(JsonNode[]::new)));
         files.put(ReasonTables.PAGE, ReasonTables.page());
+        files.putAll(ReasonLists.files());
         files.put(PluginAdvice.FILE, PluginAdvice.table());
         files.put(
                 ArgoCdConfig.FILE,
-                ArgoCdConfig.yaml(crds.stream()
+                ArgoCdConfig.yaml(files.get(ReasonLists.HEALTH), crds.stream()
                         .map(crd -> crd.at("/spec/names/kind").asText())
                         .toList()));
         return files;

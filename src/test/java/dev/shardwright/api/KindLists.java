@@ -1,9 +1,6 @@
 package dev.shardwright.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -60,16 +57,6 @@ final class KindLists {
 
     /** The file, with this text between the start and the next end. */
     private static String withPart(Path file, String start, String text, String end) {
-        try {
-            String content = Files.readString(file);
-            int found = content.indexOf(start);
-            if (found < 0) {
-                throw new IllegalStateException(file + " has no line " + start.strip());
-            }
-            int from = found + start.length();
-            return content.substring(0, from) + text + content.substring(content.indexOf(end, from));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new GeneratedParts(file).with(start, text, end).text();
     }
 }

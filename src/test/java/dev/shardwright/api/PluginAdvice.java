@@ -6,6 +6,8 @@ import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.user.UserReason;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,20 +26,22 @@ final class PluginAdvice {
                 .flatMap(type -> Arrays.stream(ConditionReason.values())
                         .filter(reason -> reason.isOf(type))
                         .map(reason -> row(type.name(), reason, reason.help())));
-        Stream<String> kibanas =
-                Arrays.stream(KibanaReason.values()).map(reason -> row("Kibana", reason, reason.help()));
-        Stream<String> lifecycles = Arrays.stream(LifecycleReason.values())
-                .filter(reason -> Set.of("True", "False").contains(reason.status()))
-                .map(reason -> row("IndexLifecycle", reason, reason.help()));
-        Stream<String> users = Arrays.stream(UserReason.values())
-                .filter(reason -> reason != UserReason.Rotated)
-                .map(reason -> row("ElasticUser", reason, reason.help()));
-        Stream<String> contents = Arrays.stream(ContentReason.values())
-                .filter(reason -> Set.of("True", "False").contains(reason.status()))
-                .map(reason -> row("ClusterContent", reason, reason.help()));
-        return Stream.of(clusters, kibanas, users, lifecycles, contents)
-                .flatMap(rows -> rows)
-                .collect(Collectors.joining());
+        Stream<String> others = Stream.of(
+                        rows("Kibana", KibanaReason.values()),
+                        rows("ElasticUser", UserReason.values()),
+                        rows("IndexLifecycle", LifecycleReason.values()),
+                        rows("ClusterContent", ContentReason.values()))
+                .flatMap(rows -> rows);
+        return Stream.concat(clusters, others).collect(Collectors.joining());
+    }
+
+    /** The reasons of the conditions of a kind, followed by those of the connection that have another name. */
+    private static Stream<String> rows(String kind, ExplainedReason[] own) {
+        Map<String, ExplainedReason> byName = new LinkedHashMap<>();
+        Stream.concat(Arrays.stream(own), Arrays.stream(ConnectionReason.values()))
+                .filter(reason -> Set.of("True", "False", "Unknown").contains(reason.status()))
+                .forEach(reason -> byName.putIfAbsent(reason.name(), reason));
+        return byName.values().stream().map(reason -> row(kind, reason, reason.help()));
     }
 
     private static String row(String condition, Reason reason, String help) {

@@ -5,9 +5,7 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.user.UserReason;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.shardwright.kubernetes.status.StalledRule;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,7 +25,7 @@ final class ReasonTables {
 
     /** The page with the current tables. */
     static String page() {
-        String text = read();
+        GeneratedParts text = new GeneratedParts(PAGE);
         for (ConditionType type : ConditionType.values()) {
             if (type != ConditionType.CredentialsSound) {
                 text = replace(text, type.name(), table(type));
@@ -36,28 +34,15 @@ final class ReasonTables {
         for (SnapshotReason.Of condition : SnapshotReason.Of.values()) {
             text = replace(text, "snapshots: " + condition, table(condition));
         }
-        text = replace(text, "IndexLifecycle", tableOfLifecycles());
-        text = replace(text, "ElasticUser", tableOfUsers());
-        text = replace(text, "ClusterContent", tableOfContents());
-        return replace(text, "Kibana", tableOfKibana());
+        text = replace(text, "connections", table("Ready", ConnectionReason.values()));
+        text = replace(text, "IndexLifecycle", table("Ready, kept or event", LifecycleReason.values()));
+        text = replace(text, "ElasticUser", table("Ready or event", UserReason.values()));
+        text = replace(text, "ClusterContent", table("Ready, warning or event", ContentReason.values()));
+        return replace(text, "Kibana", table("Ready", KibanaReason.values())).text();
     }
 
-    private static String replace(String text, String mark, String table) {
-        String begin = "<!-- reasons of " + mark + ": run make crds -->\n";
-        int from = text.indexOf(begin) + begin.length();
-        int to = text.indexOf("<!-- end -->", from);
-        if (!text.contains(begin) || to < 0) {
-            throw new IllegalStateException(PAGE + " has no place for the table: " + begin);
-        }
-        return text.substring(0, from) + table + text.substring(to);
-    }
-
-    private static String read() {
-        try {
-            return Files.readString(PAGE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static GeneratedParts replace(GeneratedParts page, String mark, String table) {
+        return page.with("<!-- reasons of " + mark + ": run make crds -->\n", table, "<!-- end -->");
     }
 
     private static String table(ConditionType type) {
@@ -69,36 +54,47 @@ final class ReasonTables {
                         .collect(Collectors.joining());
     }
 
-    private static String tableOfUsers() {
-        return "| Ready or event | reason | means | do |\n|---|---|---|---|\n"
-                + Arrays.stream(UserReason.values())
-                        .map(reason -> "| %s | `%s` | %s | %s |\n"
-                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
+    private static String table(String title, ExplainedReason[] reasons) {
+        return header(title)
+                + Arrays.stream(reasons)
+                        .map(r -> row(r.status(), r, stalled(r.status(), r.urgency()), r.meaning(), r.help()))
                         .collect(Collectors.joining());
     }
 
-    private static String tableOfKibana() {
-        return "| Ready | reason | means | do |\n|---|---|---|---|\n"
-                + Arrays.stream(KibanaReason.values())
-                        .map(reason -> "| %s | `%s` | %s | %s |\n"
-                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
-                        .collect(Collectors.joining());
+    private static String header(String title) {
+        return "| " + title + " | reason | Stalled | means | do |\n|---|---|---|---|---|\n";
     }
 
-    private static String tableOfLifecycles() {
-        return "| Ready, kept or event | reason | means | do |\n|---|---|---|---|\n"
-                + Arrays.stream(LifecycleReason.values())
-                        .map(reason -> "| %s | `%s` | %s | %s |\n"
-                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
-                        .collect(Collectors.joining());
+    private static String row(String status, Reason reason, String stalled, String meaning, String help) {
+        return "| %s | `%s` | %s | %s | %s |\n".formatted(status, reason.name(), stalled, meaning, help);
     }
 
-    private static String tableOfContents() {
-        return "| Ready, warning or event | reason | means | do |\n|---|---|---|---|\n"
-                + Arrays.stream(ContentReason.values())
-                        .map(reason -> "| %s | `%s` | %s | %s |\n"
-                                .formatted(reason.status(), reason, reason.meaning(), reason.help()))
-                        .collect(Collectors.joining());
+    private static String stalled(String status, Urgency urgency) {
+        if (!status.contains("False") && !status.contains("Unknown")) {
+            return "no";
+        }
+        return switch (urgency) {
+            case Requested, Never -> "no";
+            case Later -> "after " + StalledRule.LONGEST_WAIT.toMinutes() + " min";
+            case AtOnce -> "at once";
+        };
+    }
+
+    /** Only the condition with the result makes a resource Stalled. */
+    private static String stalled(SnapshotReason reason, SnapshotReason.Text text) {
+        String ofWait = stalled(text.status(), reason.urgency());
+        return switch (text.of()) {
+            case Repository, Schedule -> ofWait;
+            case Snapshot, Restore, Migration -> {
+                if (!text.status().contains("False") || reason.urgency() == Urgency.Requested) {
+                    yield ofWait;
+                }
+                yield text.status().equals("False") || reason.urgency() == Urgency.AtOnce
+                        ? "at once"
+                        : "at once if False, else " + ofWait;
+            }
+            case Protected, Expired, SourceWritable, Event -> "no";
+        };
     }
 
     private static String table(SnapshotReason.Of condition) {
@@ -108,13 +104,12 @@ final class ReasonTables {
                     case Snapshot, Restore, Migration -> "Succeeded";
                     case Protected, Expired, SourceWritable, Event -> condition.name();
                 };
-        return "| " + title + " | reason | means | do |\n|---|---|---|---|\n"
+        return header(title)
                 + Arrays.stream(SnapshotReason.values())
                         .flatMap(reason -> reason.text(condition).stream()
                                 .map(text -> Map.entry(
                                         text.status(),
-                                        "| %s | `%s` | %s | %s |\n"
-                                                .formatted(text.status(), reason, text.meaning(), text.help()))))
+                                        row(text.status(), reason, stalled(reason, text), text.meaning(), text.help()))))
                         .sorted(Comparator.comparing(row -> STATUSES.indexOf(row.getKey())))
                         .map(Map.Entry::getValue)
                         .collect(Collectors.joining());

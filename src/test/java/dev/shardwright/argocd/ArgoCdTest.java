@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.user.UserReason;
-import dev.shardwright.kubernetes.status.DeploymentHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,15 +90,6 @@ class ArgoCdTest {
         }
     }
 
-    @Test
-    void theScriptAndTheOperatorWaitForTheSameReasons() throws IOException {
-        assertThat(Pattern.compile("(\\w+) = true")
-                        .matcher(Files.readString(SCRIPTS.resolve("_/health.lua")))
-                        .results()
-                        .map(match -> match.group(1)))
-                .containsExactlyInAnyOrderElementsOf(DeploymentHealth.WAITS_FOR_ANOTHER);
-    }
-
     /** Earlier versions of the operator wrote only the result for these kinds. */
     @ParameterizedTest
     @CsvSource({"repository_wrong_key, Degraded", "restore_failed, Degraded", "restore_running, Progressing"})
@@ -117,6 +108,7 @@ class ArgoCdTest {
     void theReasonsExist() throws IOException {
         List<String> reasons = Stream.of(
                         ConditionReason.values(),
+                        ConnectionReason.values(),
                         SnapshotReason.values(),
                         KibanaReason.values(),
                         UserReason.values(),

@@ -2,6 +2,7 @@ package dev.shardwright.compatibility;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
@@ -51,6 +52,20 @@ final class StatusWords {
         names.add("reasons Kibana", of(KibanaReason.values()));
         names.add("reasons IndexLifecycle", of(LifecycleReason.values()));
         names.add("reasons ClusterContent", of(ContentReason.values()));
+        for (String owner : List.of(
+                "Repository",
+                "Snapshot",
+                "Restore",
+                "Migration",
+                "SourceWritable",
+                "IndexLifecycle",
+                "ClusterContent")) {
+            names.add("reasons " + owner, of(ConnectionReason.values()));
+        }
+        
+        for (String owner : List.of("Schedule", "ElasticUser", "Kibana")) {
+            names.add("reasons " + owner, ConnectionReason.ClusterHibernated.name());
+        }
         names.add("status.autoscaling[].reason", of(ScaleReason.values()));
         names.add("status.plan[].blockedBy", of(NodeRule.values()));
         names.add("status.plan[].state", of(NodeCondition.State.values()));

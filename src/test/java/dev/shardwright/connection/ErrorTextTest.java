@@ -56,7 +56,7 @@ class ErrorTextTest {
                 new Authentication.None(),
                 new Trust.Public(),
                 "");
-        ClusterResolver.Lookup lookup = new ClusterResolver.Lookup.Found(new ClusterEndpoint("ns/es", target));
+        LinkState lookup = new LinkState.Usable(new ClusterEndpoint("ns/es", target));
         assertThat(ErrorText.noAnswer(
                         lookup, "https://es-0.es.ns.svc:9200 (10.0.0.1) gave no complete answer in time."))
                 .isEqualTo(ErrorText.noAnswer(

@@ -3,7 +3,7 @@ package dev.shardwright.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -34,7 +34,7 @@ class TargetClustersTest {
             "ns/es",
             Target.outside(BaseUrl.of("https://search.example.org"), new Authentication.None(), new Trust.Public()));
 
-    private ClusterResolver.Lookup lookup = new ClusterResolver.Lookup.Found(ENDPOINT);
+    private LinkState lookup = new LinkState.Usable(ENDPOINT);
     private final AtomicBoolean stopped = new AtomicBoolean();
     private final TargetClusters clusters = new TargetClusters(endpoint -> new FakeElasticsearch());
     private final TargetCluster cluster = clusters.at(() -> lookup, () -> {
@@ -72,7 +72,7 @@ class TargetClustersTest {
 
     @Test
     void noRequestIsSentWithoutACluster() {
-        lookup = new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is none");
+        lookup = new LinkState.Unusable(ConnectionReason.ClusterMissing, "there is none");
         assertThatThrownBy(() -> cluster.ask(api -> {
                     throw new AssertionError("no request is expected");
                 }))
@@ -154,8 +154,8 @@ class TargetClustersTest {
     /** While a request waits in the queue, the cluster can be deleted or get another address. */
     @Test
     void theClusterIsLookedUpAgainBeforeTheRequestIsSent() {
-        Iterator<ClusterResolver.Lookup> lookups = List.of(
-                        lookup, new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "it is deleted"))
+        Iterator<LinkState> lookups = List.of(
+                        lookup, new LinkState.Unusable(ConnectionReason.ClusterMissing, "it is deleted"))
                 .iterator();
         assertThatThrownBy(() -> clusters.at(lookups::next, () -> {}).ask(api -> Reply.answer("a")))
                 .isInstanceOf(WaitingException.class)

@@ -2,15 +2,15 @@ package dev.shardwright.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentSpec;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.content.ContentApi;
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -54,7 +54,7 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
             roleMappings: {readers: {enabled: true, roles: [reader], rules: {field: {groups: readers}}}}
             """;
 
-    private static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
+    private static final LinkState FOUND = new LinkState.Usable(new ClusterEndpoint(
             "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 
     final FakeElasticsearch cluster;
@@ -216,24 +216,17 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(ClusterContent resource) {
+    public LinkState cluster(ClusterContent resource) {
         assertThat(operator.requests).as("no hot loop").isLessThan(20_000);
-        return isClusterGone ? new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "no cluster") : FOUND;
-    }
-
-    @Override
-    public boolean mayNotKnowCluster(ClusterContent resource) {
-        return false;
+        if (isClusterHibernated) {
+            return new LinkState.Unusable(ConnectionReason.ClusterHibernated, "the cluster is hibernated");
+        }
+        return isClusterGone ? new LinkState.Unusable(ConnectionReason.ClusterMissing, "no cluster") : FOUND;
     }
 
     @Override
     public boolean isClusterGone(ClusterContent resource) {
         return operator.kubernetes(() -> isClusterGone);
-    }
-
-    @Override
-    public boolean isClusterHibernated(ClusterContent resource) {
-        return isClusterHibernated;
     }
 
     @Override

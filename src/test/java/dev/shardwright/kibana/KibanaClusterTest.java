@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.ExternalCluster;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.Login;
@@ -59,7 +58,8 @@ class KibanaClusterTest {
                         + base64("secret") + ", url: " + base64(url) + "}",
                 Secret.class);
         return KibanaCluster.of(
-                kibana(EXTERNAL), new ClusterResolver(new ClusterDirectory()), Map.of("login", Optional.of(login)));
+                kibana(EXTERNAL),
+                ExternalCluster.find(kibana(EXTERNAL).getSpec().external(), Map.of("login", Optional.of(login))));
     }
 
     private static String base64(String text) {

@@ -8,7 +8,7 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver.Lookup;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Target;
@@ -38,7 +38,7 @@ class KibanaPlanTest {
     private static final ElasticVersion NEW = ElasticVersion.parse("8.19.0").orElseThrow();
     private static final String KEYS = KibanaNames.encryptionKeys("kb");
     private static final KibanaCluster ACCESS = new KibanaCluster(
-            new Lookup.Found(new ClusterEndpoint(
+            new LinkState.Usable(new ClusterEndpoint(
                     "ns/es", new Target(List.of(), true, "operator", "p", List.of("ca"), Optional.empty()))),
             Optional.empty(),
             Optional.empty());
@@ -190,7 +190,7 @@ class KibanaPlanTest {
     private KibanaObservation observation() {
         return new KibanaObservation(
                 KibanaView.of(kibana, NOW, Map.copyOf(secrets), List.copyOf(objects), List.of()),
-                new ObservedCluster(ACCESS, false, answer, Optional.empty()),
+                new ObservedCluster(ACCESS, answer, Optional.empty()),
                 Optional.empty(),
                 snapshot);
     }

@@ -9,7 +9,7 @@ import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
@@ -47,7 +47,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
             requireSnapshot: {scheduleName: nightly}
             """;
 
-    private static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
+    private static final LinkState FOUND = new LinkState.Usable(new ClusterEndpoint(
             "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 
     final FakeElasticsearch cluster;
@@ -195,16 +195,11 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(IndexLifecycle lifecycle) {
+    public LinkState cluster(IndexLifecycle lifecycle) {
         assertThat(operator.requests)
                 .as("no hot loop: %s %s", status(), cluster.changes)
                 .isLessThan(50_000);
         return FOUND;
-    }
-
-    @Override
-    public boolean mayNotKnowCluster(IndexLifecycle lifecycle) {
-        return false;
     }
 
     @Override

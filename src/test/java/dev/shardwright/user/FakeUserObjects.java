@@ -3,6 +3,7 @@ package dev.shardwright.user;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.user.FakeSecurity.Writes;
@@ -29,6 +30,7 @@ final class FakeUserObjects implements UserObjects {
     final Set<String> refused = new HashSet<>();
 
     final Set<String> missingInCache = new HashSet<>();
+    LinkState link = new LinkState.NotSeenYet();
     Optional<ElasticCluster> cluster = Optional.empty();
 
     private final Writes writes;
@@ -65,6 +67,11 @@ final class FakeUserObjects implements UserObjects {
     @Override
     public Optional<ElasticCluster> cluster(ResourceID id) {
         return cluster;
+    }
+
+    @Override
+    public LinkState link(ResourceID id) {
+        return link;
     }
 
     @Override

@@ -1,122 +1,139 @@
 package dev.shardwright.api.kibana;
 
-import dev.shardwright.api.Reason;
+import static dev.shardwright.api.Urgency.AtOnce;
+import static dev.shardwright.api.Urgency.Later;
+import static dev.shardwright.api.Urgency.Never;
+import static dev.shardwright.api.Urgency.Requested;
+
+import dev.shardwright.api.ExplainedReason;
+import dev.shardwright.api.Urgency;
 
 /**
  * The reasons of a Kibana's conditions, with their help texts. {@code make crds} creates the table in docs/reasons.md
  * from them.
  */
-public enum KibanaReason implements Reason {
-    Available("True", "all pods answer requests", "open the address in the message"),
-    Stopped("False", "`spec.replicas` is 0", "to start Kibana, increase it"),
+public enum KibanaReason implements ExplainedReason {
+    Available(Never, "True", "all pods answer requests", "open the address in the message"),
+    Stopped(Requested, "False", "`spec.replicas` is 0", "to start Kibana, increase it"),
     WaitingForCluster(
+            Later,
             "False",
             "Kibana starts when the cluster answers: it does not exist yet, has not formed, has the health red, or does not"
                     + " know the user of Kibana yet",
             "see the message and the cluster"),
     WaitingForVersion(
+            Later,
             "False",
             "the cluster is being upgraded. Kibana gets the new version when all nodes have it",
             "wait, or see the plan of the ElasticCluster"),
     IntermediateVersion(
+            Later,
             "False",
             "the wanted version cannot migrate the saved objects directly, so Kibana first runs a version between them",
             "wait. If your registry lacks that image, see [Versions](kibana.md#versions)"),
     TakingSnapshot(
+            Later,
             "False",
             "before an upgrade of Kibana, a Snapshot saves its saved objects",
             "wait, or see the Snapshot in the message"),
     Starting(
+            Later,
             "False",
             "pods start. After an upgrade, Kibana first migrates its saved objects, which can take many minutes",
             "wait, or see the log of the pod"),
     ElasticsearchUnavailable(
+            Later,
             "False",
             "Kibana runs, but Elasticsearch does not answer",
             "see the cluster. Kibana works again when Elasticsearch answers, without a restart"),
     Rejected(
-            true,
+            AtOnce,
+            "False",
             "the API server refuses an object that Kibana needs: an admission policy, a quota, missing permissions",
             "see the answer of the API server in the message"),
     ConfigRefused(
-            true,
+            AtOnce,
+            "False",
             "`spec.config`, `secureSettings` or a variable has a setting that this version of Kibana does not know, or that"
                     + " the operator sets itself",
             "correct the setting that the message names. Running pods keep their configuration"),
     InvalidPodTemplate(
-            true, "`spec.podTemplate` is not a valid pod template, or changes a protected field", "correct it"),
-    InvalidSpec(true, "a field is not valid", "correct the field that the message names"),
+            AtOnce,
+            "False", "`spec.podTemplate` is not a valid pod template, or changes a protected field", "correct it"),
+    InvalidSpec(AtOnce, "False", "a field is not valid", "correct the field that the message names"),
     SecretMissing(
-            true,
+            AtOnce,
+            "False",
             "a Secret that the spec names is missing, or lacks a key",
             "create or correct it: the message says how"),
     NameTaken(
-            true,
+            AtOnce,
+            "False",
             "an object that the operator needs to create already exists and does not belong to this Kibana",
             "[adopt it](kibana.md#put-a-kibana-back), delete or rename the object, or give the Kibana another name"),
     KeysLost(
-            true,
+            AtOnce,
+            "False",
             "the cluster has saved objects of Kibana, and the [encryption keys](kibana.md#encryption-keys) are missing or"
                     + " were changed",
             "restore the Secret from your backup. If there is none, the message says what to do"),
     NewerThanCluster(
-            true,
+            AtOnce,
+            "False",
             "`spec.version` is newer than the cluster",
             "upgrade the cluster first, or remove `spec.version`: then Kibana follows the cluster"),
     IncompatibleVersion(
-            true,
+            AtOnce,
+            "False",
             "`spec.version` is too old for the cluster, or lower than the version that has migrated the saved objects,"
                     + " or Kibana does not support this upgrade",
             "use the version in the message"),
     SnapshotFailed(
-            true,
+            AtOnce,
+            "False",
             "the Snapshot before an upgrade of Kibana failed, or the repository for it is not ready. Kibana keeps its"
                     + " version",
             "the message says how to try again, or to upgrade without a Snapshot"),
     NoProgress(
-            true,
+            AtOnce,
+            "False",
             "Kibana has waited for 15 minutes without progress. The operator keeps trying, and interrupts nothing",
             "the message says what it waits for"),
-    OOMKilled(true, "Kibana needed more memory than its limit", "increase `resources.limits.memory`"),
+    OOMKilled(AtOnce, "False", "Kibana needed more memory than its limit", "increase `resources.limits.memory`"),
     PodsFailing(
-            true,
+            AtOnce,
+            "False",
             "the containers of a pod cannot start, or it has had no node or no image for ten minutes; the message says why",
             "see the message. Typical causes: the image, memory, a setting");
 
-    private final boolean actionNeeded;
+    private final Urgency urgency;
     private final String status;
     private final String meaning;
     private final String help;
 
-    KibanaReason(String status, String meaning, String help) {
-        this(false, status, meaning, help);
-    }
-
-    KibanaReason(boolean actionNeeded, String meaning, String help) {
-        this(actionNeeded, "False", meaning, help);
-    }
-
-    KibanaReason(boolean actionNeeded, String status, String meaning, String help) {
-        this.actionNeeded = actionNeeded;
+    KibanaReason(Urgency urgency, String status, String meaning, String help) {
+        this.urgency = urgency;
         this.status = status;
         this.meaning = meaning;
         this.help = help;
     }
 
-    /** Whether waiting does not help: then the condition Stalled is True with this reason. */
-    public boolean isActionNeeded() {
-        return actionNeeded;
+    @Override
+    public Urgency urgency() {
+        return urgency;
     }
 
-    /** The status of the condition Ready with this reason. */
+    @Override
     public String status() {
         return status;
     }
 
+    @Override
     public String meaning() {
         return meaning;
     }
 
+    @Override
     public String help() {
         return help;
     }

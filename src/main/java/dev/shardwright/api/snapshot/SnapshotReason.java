@@ -1,5 +1,9 @@
 package dev.shardwright.api.snapshot;
 
+import static dev.shardwright.api.Urgency.AtOnce;
+import static dev.shardwright.api.Urgency.Later;
+import static dev.shardwright.api.Urgency.Never;
+import static dev.shardwright.api.Urgency.Requested;
 import static dev.shardwright.api.snapshot.SnapshotReason.Of.Event;
 import static dev.shardwright.api.snapshot.SnapshotReason.Of.Expired;
 import static dev.shardwright.api.snapshot.SnapshotReason.Of.Migration;
@@ -11,15 +15,17 @@ import static dev.shardwright.api.snapshot.SnapshotReason.Of.Snapshot;
 import static dev.shardwright.api.snapshot.SnapshotReason.Of.SourceWritable;
 
 import dev.shardwright.api.Reason;
+import dev.shardwright.api.Urgency;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The reasons of the conditions and events of backups, restores, migrations and connections, with their help texts. The tables in
+ * The reasons of the conditions and events of backups, restores and migrations, with their help texts. The tables in
  * docs/reasons.md are generated from them, and some messages of conditions contain them.
  */
 public enum SnapshotReason implements Reason {
     Verified(
+            Never,
             row(Repository, "True", "every node can use the repository"),
             row(Restore, "True", "the documents were counted, and their number is as expected"),
             row(
@@ -27,6 +33,7 @@ public enum SnapshotReason implements Reason {
                     "True",
                     "there is no cutover: the documents are on the target, and their number is as expected")),
     AlreadyRestored(
+            Never,
             row(
                     Restore,
                     "True",
@@ -37,6 +44,7 @@ public enum SnapshotReason implements Reason {
                     "True",
                     "there is no cutover: the resource was created again, and the target shows that it has succeeded before")),
     PutBack(
+            AtOnce,
             row(
                     Restore,
                     "False",
@@ -49,6 +57,7 @@ public enum SnapshotReason implements Reason {
                             + " succeeded. It copies nothing and blocks no writes",
                     "the message says which cluster has the documents. To migrate, create a Migration with another name")),
     InvalidSpec(
+            AtOnce,
             row(Repository, "False", "a field is not valid", "correct it: the message says which field"),
             row(Restore, "False or Unknown", "a field is not valid", "correct it: the message says which field"),
             row(
@@ -57,6 +66,7 @@ public enum SnapshotReason implements Reason {
                     "a field is not valid. Nothing was changed",
                     "correct it: the message says which field")),
     NameTaken(
+            AtOnce,
             row(
                     Repository,
                     "False",
@@ -80,122 +90,117 @@ public enum SnapshotReason implements Reason {
                             + " does not change it",
                     "delete it, or give the Migration another name")),
     RoleConflict(
+            AtOnce,
             Repository,
             "False",
             "an older repository of this cluster uses another IAM role, and all pods have the same role. When the older"
                     + " repository is deleted, the role of the next one is used: a rolling restart",
             "use one role for both, or access keys for this one"),
     SecretMissing(
-            row(
-                    Repository,
-                    "False",
-                    "a Secret that the spec names is missing, or its data is not valid",
-                    "create or correct it: the message says what is missing"),
-            row(
-                    SourceWritable,
-                    "False",
-                    "a Secret that is needed to allow writes was deleted",
-                    "create it again. While writes are blocked before the switch, the finalizer"
-                            + " `migration.shardwright.dev/<migration>` prevents its deletion")),
-    CredentialsRefused(
+            AtOnce,
             Repository,
             "False",
-            "the Secret in external.credentialsSecretName does not [name the"
-                    + " address](security.md#passwords-of-external-clusters) in external.url, or the operator created it",
-            "if the address is right, add it to the Secret: the message has the command. A Secret without AWS keys"
-                    + " needs [a permission](security.md#the-aws-identity-of-the-operator) of the operator's"
-                    + " administrator"),
-    ClusterMissing(
-            row(Repository, "False", "the ElasticCluster does not exist", "create it, or correct clusterRef.name"),
-            row(
-                    SourceWritable,
-                    "False",
-                    "the ElasticCluster was deleted, and its volumes are kept",
-                    "create it again, or delete the volumes")),
-    ClusterNotFormed(Repository, "False", "the ElasticCluster has not formed yet", "see the ElasticCluster"),
+            "a Secret that the spec names is missing, or its data is not valid",
+            "create or correct it: the message says what is missing"),
     SecondWriter(
+            AtOnce,
             Repository,
             "False",
             "another resource, or another cluster, writes to the same storage location",
             "make the repository read-only on all clusters except one. If the other cluster no longer exists, set"
                     + " allowSecondWriter: true"),
     MissingPlugin(
+            AtOnce,
             Repository,
             "False",
             "the nodes do not support this type of repository",
             "install the plugin for this type on every node. For an ElasticCluster of version 7.17, add repository-s3,"
                     + " repository-gcs or repository-azure to spec.plugins"),
     UnknownClient(
+            Later,
             Repository,
             "False",
             "the nodes have no credentials for the client of this name",
             "add the credentials of this client to the keystore of every node; on an ElasticCluster, the operator does"
                     + " this"),
     WrongKey(
+            AtOnce,
             Repository,
             "False",
             "the storage service does not accept the credentials",
             "correct the credentials for the storage service"),
-    WrongRegion(Repository, "False", "the bucket is in another region", "set s3.region to the region of the bucket"),
+    WrongRegion(AtOnce, Repository, "False", "the bucket is in another region", "set s3.region to the region of the bucket"),
     BucketMissing(
+            AtOnce,
             Repository,
             "False",
             "the bucket or container does not exist",
             "create it, or correct s3.bucket, gcs.bucket or azure.container"),
     AccessDenied(
+            AtOnce,
             Repository,
             "False",
             "the credentials are valid but have no permission for the request",
             "allow these credentials to list, read, write and delete objects. In S3: s3:ListBucket on the bucket, and"
                     + " s3:GetObject, s3:PutObject and s3:DeleteObject on its objects"),
     NoCredentials(
+            AtOnce,
             Repository,
             "False",
             "the nodes have no credentials",
             "give the nodes credentials, for example with a Secret that the spec names"),
     Forbidden(
+            AtOnce,
             Repository,
             "False",
             "the storage service refuses the request without a reason",
             "correct the keys, or allow them to read and write in the bucket: the service does not say which of the two"
                     + " is wrong"),
     FolderNotWritable(
+            AtOnce,
             Repository,
             "False",
             "Elasticsearch has no permission to write to the directory",
             "give the user of the Elasticsearch process (1000) permission to write to the directory, on every node"),
     PathNotAllowed(
+            AtOnce,
             Repository,
             "False",
             "the directory is not in path.repo",
             "mount the volume on every node and list its path in path.repo"),
     NotShared(
+            AtOnce,
             Repository,
             "False",
             "the nodes do not have the same files in the directory",
             "mount the same volume on every master and data node"),
     NotOnEveryNode(
+            AtOnce,
             Repository,
             "False",
             "a node could not create the repository, and others could",
             "give this node the same plugin, keys and directory as the other nodes"),
     InUse(
+            Never,
             Repository,
             "False",
             "a snapshot or a restore uses the repository, so it cannot be changed",
             "wait until the snapshots and restores that use it have ended: the operator tries again"),
     NotRegistered(
+            AtOnce,
             Repository,
             "False",
             "the repository was registered, but the cluster shows another registration",
             "the message says which settings differ: another client changes them, or the server does not accept them"),
     RegistrationMissing(
+            AtOnce,
             Repository,
             "False",
             "the spec does not say where snapshots are stored, so another client must have registered the repository"
                     + " on the external cluster, and it has not",
             "correct spec.name"),
     NotVerified(
+            AtOnce,
             row(Repository, "False", "the nodes cannot use the repository", "see the message"),
             row(
                     Restore,
@@ -207,40 +212,34 @@ public enum SnapshotReason implements Reason {
                     "there is no cutover: the documents are on the target. They were not compared, because"
                             + " `verification` is None")),
     CertificateNotTrusted(
+            AtOnce,
             Repository,
-            "False or Unknown",
-            "the nodes do not trust the certificate of the storage service (False), or the operator does not trust"
-                    + " that of the cluster (Unknown)",
+            "False",
+            "the nodes do not trust the certificate of the storage service",
             "add the certificate authority of the service to the Java truststore of the nodes"),
     Unreachable(
+            AtOnce,
             Repository,
-            "False or Unknown",
-            "the nodes cannot reach the storage service (False), or the cluster did not answer (Unknown)",
+            "False",
+            "the nodes cannot reach the storage service",
             "correct the endpoint (s3.endpoint), or allow connections from the nodes to it"),
-    Unauthorized(
-            Repository,
-            "Unknown",
-            "the cluster refuses the user of the operator. On the first repository of a cluster, new permissions take up to"
-                    + " two minutes to reach the nodes",
-            "for an external cluster, correct the credentials or their permissions. For an Amazon domain, see [its"
-                    + " permissions](migrate-from-amazon.md#permissions)"),
-    Overloaded(Repository, "Unknown", "the cluster has too many requests", "wait, or add nodes"),
-    NoMaster(Repository, "Unknown", "the cluster has no elected master", "see the cluster"),
-    UnexpectedAnswer(
-            Repository, "Unknown", "the answer of the cluster is not complete or not valid", "see the message"),
     NotVerifiedByAllNodes(
+            Later,
             Repository, "Unknown", "some nodes have not verified the repository yet", "the operator tries again"),
-    ReadingRegistration(Repository, "Unknown", "the operator reads the registration from the cluster"),
-    CheckingLocation(Repository, "Unknown", "the operator checks who has written to the storage location"),
+    ReadingRegistration(Never, Repository, "Unknown", "the operator reads the registration from the cluster"),
+    CheckingLocation(Never, Repository, "Unknown", "the operator checks who has written to the storage location"),
     Registering(
+            Never,
             row(Repository, "Unknown", "the operator registers the repository"),
             row(Migration, "Unknown", "registering the repository on both clusters")),
     Verifying(
+            Never,
             row(Repository, "Unknown", "all nodes verify the repository"),
             row(Restore, "Unknown", "the documents are counted")),
-    Scheduled(Schedule, "True", "the next run is due at the time in the message"),
-    Suspended(Schedule, "True", "spec.suspend is true: no new runs", "to continue, set it to false"),
+    Scheduled(Never, Schedule, "True", "the next run is due at the time in the message"),
+    Suspended(Requested, Schedule, "True", "spec.suspend is true: no new runs", "to continue, set it to false"),
     InvalidSchedule(
+            AtOnce,
             row(
                     Schedule,
                     "False",
@@ -254,6 +253,7 @@ public enum SnapshotReason implements Reason {
                             + " that depends on it",
                     "correct it")),
     RepositoryMissing(
+            Later,
             row(
                     Schedule,
                     "False",
@@ -267,6 +267,7 @@ public enum SnapshotReason implements Reason {
             row(Snapshot, "Unknown", "the SnapshotRepository does not exist", "create it"),
             row(Restore, "Unknown", "the SnapshotRepository does not exist", "create it")),
     RepositoryNotReady(
+            Later,
             row(Schedule, "False", "no snapshot can be stored. A run that is due waits", "see the SnapshotRepository"),
             row(Protected, "False", "no snapshot can be stored. A run that is due waits", "see the SnapshotRepository"),
             row(Snapshot, "Unknown", "the SnapshotRepository is not ready", "see the SnapshotRepository"),
@@ -277,6 +278,7 @@ public enum SnapshotReason implements Reason {
                     "the repository is not ready on both clusters",
                     "see the SnapshotRepository in the message")),
     RepositoryReadOnly(
+            AtOnce,
             row(
                     Schedule,
                     "False",
@@ -289,40 +291,46 @@ public enum SnapshotReason implements Reason {
                     "use one that is not read-only"),
             row(Snapshot, "Unknown", "the SnapshotRepository is read-only", "use one that is not read-only")),
     Rejected(
+            AtOnce,
             Schedule,
             "False",
             "the API server refuses to create or delete an object for the schedule: a quota, an admission policy,"
                     + " missing permissions. The operator tries again every 30 seconds",
             "see the answer of the API server in the message"),
-    ClockWentBack(Schedule, "False", "the last run was for a time in the future", "check the operator's clock"),
-    LastRunSucceeded(Protected, "True", "the last run was successful, and its snapshot exists"),
-    RunUnderWay(Protected, "True or False", "a run is in progress. The status is that of the run before it", "wait"),
-    LastRunFailed(Protected, "False", "the last run failed", "see `status.lastFailure`"),
-    RunMissed(Protected, "False", "the last run was skipped", "see `status.lastMissed`"),
-    NoRunYet(Protected, "False", "there is no snapshot that you could restore", "wait for the first run"),
-    Completed(Snapshot, "True", "the snapshot is complete. The message names indices that could not be counted"),
+    ClockWentBack(AtOnce, Schedule, "False", "the last run was for a time in the future", "check the operator's clock"),
+    LastRunSucceeded(Never, Protected, "True", "the last run was successful, and its snapshot exists"),
+    RunUnderWay(Never, Protected, "True or False", "a run is in progress. The status is that of the run before it", "wait"),
+    LastRunFailed(AtOnce, Protected, "False", "the last run failed", "see `status.lastFailure`"),
+    RunMissed(AtOnce, Protected, "False", "the last run was skipped", "see `status.lastMissed`"),
+    NoRunYet(Never, Protected, "False", "there is no snapshot that you could restore", "wait for the first run"),
+    Completed(Never, Snapshot, "True", "the snapshot is complete. The message names indices that could not be counted"),
     Partial(
+            AtOnce,
             Snapshot,
             "False",
             "shards are missing in the snapshot, see `status.failures`",
             "the other indices can be restored. Make the shards available, and create a new Snapshot"),
     Failed(
+            AtOnce,
             Snapshot,
             "False",
             "the snapshot failed, and nothing can be restored from it",
             "see the message, and create a new Snapshot"),
-    Cancelled(Snapshot, "False", "the snapshot was cancelled", "create a new Snapshot"),
+    Cancelled(AtOnce, Snapshot, "False", "the snapshot was cancelled", "create a new Snapshot"),
     NothingToTake(
+            AtOnce,
             Snapshot,
             "False",
             "`indices` matches no index and no data stream",
             "create a new Snapshot with other names"),
     SystemIndex(
+            AtOnce,
             Snapshot,
             "False",
             "`indices` has a system index. Elasticsearch stores these only with the state of their feature",
             "create a new Snapshot without it; see `featureStates`"),
     IndexMissing(
+            AtOnce,
             row(
                     Snapshot,
                     "False",
@@ -334,6 +342,7 @@ public enum SnapshotReason implements Reason {
                     "the snapshot does not contain an index in `indices`",
                     "create a new Restore without it")),
     TooManyIndices(
+            AtOnce,
             row(
                     Snapshot,
                     "False",
@@ -345,6 +354,7 @@ public enum SnapshotReason implements Reason {
                     "more than 10,000 indices are selected",
                     "create several Restores with fewer indices each")),
     ShardsMissing(
+            Later,
             row(
                     Snapshot,
                     "False",
@@ -356,6 +366,7 @@ public enum SnapshotReason implements Reason {
                     "a restored primary shard is not available, so its documents cannot be counted",
                     "see `GET _cluster/allocation/explain`")),
     SnapshotMissing(
+            Later,
             row(Snapshot, "False", "the snapshot no longer exists in the repository", "create a new Snapshot"),
             row(
                     Restore,
@@ -363,23 +374,8 @@ public enum SnapshotReason implements Reason {
                     "the repository does not contain the snapshot (False), or there is no Snapshot of this name"
                             + " (Unknown)",
                     "choose another snapshot, or create the Snapshot")),
-    Refused(
-            row(
-                    Snapshot,
-                    "False or Unknown",
-                    "Elasticsearch refuses a request",
-                    "see its error in the message. If the status is Unknown, the operator tries again"),
-            row(
-                    Restore,
-                    "False or Unknown",
-                    "Elasticsearch refuses a request",
-                    "see its error in the message. If the status is Unknown, the operator tries again"),
-            row(
-                    Migration,
-                    "False or Unknown",
-                    "a cluster refuses a request",
-                    "see its error in the message. If the status is Unknown, the operator tries again")),
     ClusterChanging(
+            Never,
             row(
                     Repository,
                     "Unknown",
@@ -395,40 +391,47 @@ public enum SnapshotReason implements Reason {
                     "Unknown",
                     "nodes of one of the clusters are being restarted or removed. Writes to the source are not blocked"
                             + " before this has ended")),
-    AnotherSnapshotRuns(Snapshot, "Unknown", "Elasticsearch is taking or deleting another snapshot in the repository"),
+    AnotherSnapshotRuns(Never, Snapshot, "Unknown", "Elasticsearch is taking or deleting another snapshot in the repository"),
     RepositoryUnreadable(
+            Later,
             Snapshot, "Unknown", "Elasticsearch cannot read the repository", "see its error in the message"),
-    NameInUse(Snapshot, "Unknown", "a snapshot of this name exists, but the repository does not list it yet"),
+    NameInUse(Later, Snapshot, "Unknown", "a snapshot of this name exists, but the repository does not list it yet"),
     NotAccepted(
+            Later,
             Snapshot,
             "Unknown",
             "Elasticsearch cannot start the snapshot now",
             "see its error in the message. The operator tries again"),
-    SnapshotNotSeen(Snapshot, "Unknown", "the repository does not list the snapshot", "the operator tries again"),
+    SnapshotNotSeen(Later, Snapshot, "Unknown", "the repository does not list the snapshot", "the operator tries again"),
     IndexDeleted(
+            Never,
             Snapshot,
             "Unknown",
             "an index was deleted before the snapshot started",
             "wait: the operator selects the indices again"),
     Preparing(
+            Never,
             row(Snapshot, "Unknown", "the indices are selected, and their documents are counted"),
             row(Restore, "Unknown", "the restore is being started")),
-    Starting(Snapshot, "Unknown", "the snapshot is being started"),
-    Running(Snapshot, "Unknown", "Elasticsearch is taking the snapshot"),
-    Counting(Snapshot, "Unknown", "the snapshot has ended, and the documents are counted again"),
-    Retention(Expired, "True", "retention of a schedule is deleting the snapshot, then this resource"),
+    Starting(Never, Snapshot, "Unknown", "the snapshot is being started"),
+    Running(Never, Snapshot, "Unknown", "Elasticsearch is taking the snapshot"),
+    Counting(Never, Snapshot, "Unknown", "the snapshot has ended, and the documents are counted again"),
+    Retention(Never, Expired, "True", "retention of a schedule is deleting the snapshot, then this resource"),
     TakenForAnother(
+            Never,
             Expired,
             "True",
             "the snapshot in the repository was taken for another Snapshot of this name, and is kept",
             "if you do not need the snapshot, delete it with the request in the message. Then delete this resource"),
     StateRestored(
+            Never,
             Restore,
             "True",
             "only the states of features or the global state were restored. All their shards are started. The documents"
                     + " of system indices cannot be counted",
             "check that the features work"),
     PartlyVerified(
+            Never,
             row(
                     Restore,
                     "True",
@@ -441,52 +444,61 @@ public enum SnapshotReason implements Reason {
                     "there is no cutover: the documents are on the target, and were counted, except in indices that"
                             + " cannot be compared",
                     "check these indices yourself")),
-    DryRun(Restore, "True", "the restore is possible. Nothing was restored, because `dryRun` is true"),
+    DryRun(Requested, Restore, "True", "the restore is possible. Nothing was restored, because `dryRun` is true"),
     CountMismatch(
+            AtOnce,
             Restore,
             "False",
             "the number of documents of an index is not as expected",
             "the message has both numbers. `status.verification` has the first 20 differences, and a ConfigMap has"
                     + " all"),
     DocumentMismatch(
+            AtOnce,
             Restore,
             "False",
             "the content of a document is not as expected",
             "the message names it. `status.verification` has the first 20 differences, and a ConfigMap has all"),
-    NotCounted(Restore, "False", "an index could not be compared", "see the message"),
+    NotCounted(AtOnce, Restore, "False", "an index could not be compared", "see the message"),
     RestoreFailed(
+            AtOnce,
             Restore,
             "False",
             "Elasticsearch could not restore a shard, or an index was deleted. Restored indices are kept, and their"
                     + " settings are set back",
             "see the message, and create a new Restore"),
     IndexOriginUnknown(
+            AtOnce,
             Restore,
             "False",
             "an index of this name exists, and it is not known whether this Restore created it. The operator does not"
                     + " change it",
             "if you do not need it, delete it. Then create a new Restore"),
     SnapshotNotGood(
+            AtOnce,
             Restore,
             "False",
             "the snapshot has failed, is still running, or lacks shards of the indices",
             "choose another snapshot or other indices, or set `partial: true`"),
     NotInSnapshot(
+            AtOnce,
             Restore,
             "False",
             "the snapshot does not contain the cluster settings or the state of a feature",
             "correct `includeGlobalState` or `featureStates`, or choose another snapshot"),
     NothingToRestore(
+            AtOnce,
             Restore,
             "False",
             "`indices` matches nothing in the snapshot, or the snapshot has no shard of these indices",
             "correct `indices`, or choose another snapshot"),
     InvalidRename(
+            AtOnce,
             Restore,
             "False",
             "`rename` results in a name that is not valid, or in the same name for two indices",
             "correct it"),
     IndexConflict(
+            AtOnce,
             row(
                     Restore,
                     "False",
@@ -499,28 +511,33 @@ public enum SnapshotReason implements Reason {
                             + " not create",
                     "delete one of them, or exclude it in `indices`. Then create a new Migration")),
     AliasConflict(
+            AtOnce,
             Restore,
             "False",
             "an alias of the indices has another write index in the cluster, for example after a rollover, or the name"
                     + " of an index",
             "set `includeAliases: false`"),
     VersionIncompatible(
+            AtOnce,
             Restore,
             "False",
             "the version of the cluster cannot restore this snapshot",
             "use a cluster of the same or the next major version"),
     MountedSnapshotMissing(
+            AtOnce,
             Restore,
             "False",
             "an index was mounted from another snapshot, and the cluster lacks that snapshot, its repository, or the"
                     + " license",
             "add what the message names, or set `mountedIndices: Skip`"),
     IndexTooOld(
+            AtOnce,
             Restore,
             "False",
             "the cluster cannot read an index, because an old version created it",
             "reindex it, and take a new snapshot"),
     PodsWouldBecomeUnready(
+            AtOnce,
             Restore,
             "False",
             "after a restore of the global state, this version of Elasticsearch closes the port that the pods use as"
@@ -528,75 +545,89 @@ public enum SnapshotReason implements Reason {
             "change `spec.update.restartTrigger` of the ElasticCluster, wait until all pods are replaced, and create a"
                     + " new Restore"),
     NoMatchingNode(
+            Later,
             Restore,
             "False or Unknown",
             "the allocation filters of an index match no node, so its shards could not start. The Restore waits for"
                     + " two minutes, because a node may be restarted",
             "add nodes, or use `ignoreIndexSettings`"),
     NothingToCompareWith(
+            AtOnce,
             Restore,
             "False",
             "the expected number of documents is not known",
             "set `snapshotRef`, `compareWith` or `verification: None`"),
     DiskTooSmall(
+            AtOnce,
             Restore,
             "False",
             "the data nodes do not have enough disk space",
             "enlarge the volumes, add nodes, or restore fewer indices"),
-    TooManyShards(Restore, "False", "the shard limit would be exceeded", "add nodes, or restore fewer indices"),
+    TooManyShards(AtOnce, Restore, "False", "the shard limit would be exceeded", "add nodes, or restore fewer indices"),
     AllocationDisabled(
+            AtOnce,
             Restore, "False", "the cluster allocates no shards", "set `cluster.routing.allocation.enable` to all"),
     SnapshotRuns(
+            Never,
             row(Restore, "Unknown", "the Snapshot has not finished yet"),
             row(Migration, "Unknown", "a Snapshot of the Migration is in progress", "see the Snapshot in the message")),
-    RestoreRuns(Migration, "Unknown", "a Restore of the Migration is in progress", "see the Restore in the message"),
+    RestoreRuns(Never, Migration, "Unknown", "a Restore of the Migration is in progress", "see the Restore in the message"),
     RecordMissing(
+            AtOnce,
             Restore,
             "Unknown",
             "`status.record` was changed or removed",
             "the message says which settings you must set back yourself"),
     IndexReopened(
+            Later,
             Restore,
             "Unknown",
             "another client has opened an index that was closed for the restore",
             "the operator tries again"),
-    Checking(Restore, "Unknown", "the operator checks whether the restore is possible"),
+    Checking(Never, Restore, "Unknown", "the operator checks whether the restore is possible"),
     Restoring(
+            Never,
             row(Restore, "Unknown", "Elasticsearch is restoring the shards"),
             row(Migration, "Unknown", "restoring the first snapshot on the target and comparing the documents")),
-    PuttingBack(Restore, "Unknown", "the settings of the indices are set back"),
+    PuttingBack(Never, Restore, "Unknown", "the settings of the indices are set back"),
     DeletionPending(
+            AtOnce,
             Restore,
             "False",
             "the Restore is being deleted, but the cluster does not answer, so the settings of the indices cannot be"
                     + " set back yet",
             "see the message"),
-    Switched(Migration, "True", "the application uses the target. Writes to the source stay blocked"),
-    Snapshotting(Migration, "Unknown", "taking the first snapshot on the source"),
+    Switched(Never, Migration, "True", "the application uses the target. Writes to the source stay blocked"),
+    Snapshotting(Never, Migration, "Unknown", "taking the first snapshot on the source"),
     Waiting(
+            Requested,
             Migration,
             "Unknown",
             "the first copy is complete; the source accepts writes",
             "set `cutover.move: Proceed`"),
     CatchUpSnapshotting(
+            Never,
             Migration, "Unknown", "taking a snapshot of the changes on the source, which still accepts writes"),
-    CatchUpRestoring(Migration, "Unknown", "restoring the changes on the target; the source still accepts writes"),
-    Blocking(Migration, "Unknown", "writes to the source are being blocked"),
-    DeltaSnapshotting(Migration, "Unknown", "writes to the source are blocked; taking a snapshot of the last changes"),
-    DeltaRestoring(Migration, "Unknown", "restoring the last changes on the target and comparing the documents"),
-    Switching(Migration, "Unknown", "switching the application to the target"),
+    CatchUpRestoring(Never, Migration, "Unknown", "restoring the changes on the target; the source still accepts writes"),
+    Blocking(Never, Migration, "Unknown", "writes to the source are being blocked"),
+    DeltaSnapshotting(Never, Migration, "Unknown", "writes to the source are blocked; taking a snapshot of the last changes"),
+    DeltaRestoring(Never, Migration, "Unknown", "restoring the last changes on the target and comparing the documents"),
+    Switching(Never, Migration, "Unknown", "switching the application to the target"),
     BlockTooLong(
+            AtOnce,
             Migration,
             "False or Unknown",
             "the cutover would block writes to the source, or has blocked them, for longer than"
                     + " `cutover.maxBlockSeconds`. The source accepts writes",
             "reduce the writes to the source, or change the value"),
     IndexClosed(
+            AtOnce,
             Migration,
             "Unknown",
             "an index of the source is closed, so its documents cannot be counted. The source accepts writes",
             "open or delete the index, or exclude it in `indices`"),
     TargetNotPrepared(
+            AtOnce,
             Migration,
             "False or Unknown",
             "the indices need a pipeline, a template, a policy or a node that the target lacks, or that differs there. The"
@@ -604,6 +635,7 @@ public enum SnapshotReason implements Reason {
             "correct what the message names, or [leave it out](migrate-from-amazon.md#pipelines-templates-and-policies)."
                     + " If the status is False, create a new Migration"),
     WarmIndices(
+            AtOnce,
             row(
                     Snapshot,
                     "False",
@@ -615,62 +647,74 @@ public enum SnapshotReason implements Reason {
                     "indices of the source are in Amazon's UltraWarm storage. The source accepts writes",
                     "move them to hot storage. Before the start, you can also exclude them in `indices`")),
     StartingPolicies(
+            Never,
             Migration, "Unknown", "giving the indices on the target their lifecycle policies, after the switch"),
     StillWritable(
+            Later,
             Migration,
             "Unknown",
             "another client has allowed writes to the source, or created an index",
             "wait: writes to it are blocked, too"),
     ServiceTaken(
+            AtOnce,
             Migration,
             "False or Unknown",
             "the Service in `cutover.service` exists and was not created by this Migration, or does not point to the"
                     + " source",
             "delete it, or set another name"),
     DataStreams(
+            AtOnce,
             Migration,
             "False",
             "a Migration with a cutover cannot copy data streams",
             "exclude them in `indices`, and copy them with another Migration"),
     SourceChanges(
+            AtOnce,
             Migration,
             "False",
             "the source was written to although writes were blocked",
             "find out which client has allowed writes"),
     CountsMissing(
+            AtOnce,
             Migration,
             "False",
             "the counts of a snapshot are missing, so it is not known whether it is complete",
             "create a new Migration"),
-    RolledBack(Migration, "False", "`cutover.move` is RollBack: the application uses the source"),
+    RolledBack(Requested, Migration, "False", "`cutover.move` is RollBack: the application uses the source"),
     Deleted(
+            AtOnce,
             row(Migration, "False", "the Migration is being deleted: the source is made writable", "wait"),
             row(Event, "Normal", "a schedule has deleted an object. The message says why")),
-    NotYet(Migration, "Unknown", "only for the condition `Copied`: the first copy is not complete yet"),
-    Unblocked(SourceWritable, "True", "the source accepts writes again"),
+    NotYet(Never, Migration, "Unknown", "only for the condition `Copied`: the first copy is not complete yet"),
+    Unblocked(Never, SourceWritable, "True", "the source accepts writes again"),
     Blocked(
+            Never,
             SourceWritable,
             "False",
             "the Migration blocks writes to the source",
             "wait. After the switch, writes stay blocked"),
     ServiceUnclear(
+            AtOnce,
             SourceWritable,
             "False",
             "the Migration was deleted while it switched the application, and the Service of the cutover is missing or"
                     + " points to neither cluster",
             "create it with the type `ExternalName` and the address of one of them"),
-    Created(Event, "Normal", "a schedule has created an object"),
+    Created(Never, Event, "Normal", "a schedule has created an object"),
     LeftBehind(
+            Never,
             Event,
             "Warning",
             "a resource was deleted, and its changes in Elasticsearch could not be undone",
             "the message lists what remains"),
     SnapshotKept(
+            Never,
             Event,
             "Normal",
             "a Snapshot was deleted, and its snapshot stays in the repository",
             "the message says how to delete it"),
     SourceStaysBlocked(
+            Never,
             Event,
             "Warning",
             "a Migration was deleted, and the source stays blocked for writes",
@@ -707,18 +751,25 @@ public enum SnapshotReason implements Reason {
      */
     public record Text(Of of, String status, String meaning, String help) {}
 
+    private final Urgency urgency;
     private final List<Text> texts;
 
-    SnapshotReason(Of of, String status, String meaning) {
-        this(row(of, status, meaning));
+    SnapshotReason(Urgency urgency, Of of, String status, String meaning) {
+        this(urgency, row(of, status, meaning));
     }
 
-    SnapshotReason(Of of, String status, String meaning, String help) {
-        this(row(of, status, meaning, help));
+    SnapshotReason(Urgency urgency, Of of, String status, String meaning, String help) {
+        this(urgency, row(of, status, meaning, help));
     }
 
-    SnapshotReason(Text... texts) {
+    SnapshotReason(Urgency urgency, Text... texts) {
+        this.urgency = urgency;
         this.texts = List.of(texts);
+    }
+
+    /** When the reason needs a person. A resource that has ended with a failure always does. */
+    public Urgency urgency() {
+        return urgency;
     }
 
     private static Text row(Of of, String status, String meaning) {

@@ -81,5 +81,10 @@ public record SnapshotScheduleStatus(
             @JsonPropertyDescription(
                     "Only later times count (RFC 3339): the creation of the resource, or when the operator saw a change"
                             + " of the schedule.")
-            String since) {}
+            String since,
+
+            @JsonPropertyDescription(
+                    "When the cluster came back from a hibernation during which a run was due (RFC 3339). One run is due"
+                            + " at this time in place of those.")
+            String resumedAt) {}
 }

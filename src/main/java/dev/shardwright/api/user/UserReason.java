@@ -1,80 +1,129 @@
 package dev.shardwright.api.user;
 
-import dev.shardwright.api.Reason;
+import static dev.shardwright.api.Urgency.AtOnce;
+import static dev.shardwright.api.Urgency.Later;
+import static dev.shardwright.api.Urgency.Never;
+
+import dev.shardwright.api.ExplainedReason;
+import dev.shardwright.api.Urgency;
 
 /**
  * The reasons of an ElasticUser's conditions, with their help texts. {@code make crds} creates the table in
  * docs/reasons.md from them.
  */
-public enum UserReason implements Reason {
-    Available("True", "every node accepts the login in the Secret, and all roles exist", "mount the Secret"),
+public enum UserReason implements ExplainedReason {
+    Available(Never, "True", "every node accepts the login in the Secret, its certificate fits `url` and `ca.crt`, and all roles exist", "mount the Secret"),
+    
     ClusterMissing(
-            "False", "the ElasticCluster does not exist in this namespace", "create it, or correct `spec.clusterRef`"),
+            Later,
+            "False",
+            "the ElasticCluster does not exist in this namespace",
+            "create it, or correct `spec.clusterRef`"),
     WaitingForCluster(
+            Later,
             "Unknown", "the cluster has no running node yet, or does not answer", "see the message and the cluster"),
     WaitingForNodes(
+            Later,
             "False", "not every node has loaded the login or its roles yet", "wait. This takes up to two minutes"),
     Rotating(
+            Never,
             "True",
             "only `Reconciling` has this reason: the password will be replaced when the earlier one has ended",
             "wait until the time in the message"),
-    Rotated("event", "the Secret has a new password or API key", "let the application read it within ten minutes"),
+    Rotated(Never, "event", "the Secret has a new password or API key", "let the application read it within ten minutes"),
     RoleMissing(
+            AtOnce,
             "False",
-            "a role does not exist, or Elasticsearch has dropped its definition. The other roles apply. `Stalled` after"
-                    + " two minutes",
+            "a role does not exist, Elasticsearch has dropped its definition, or the license has disabled it. The other"
+                    + " roles apply. A new role gets two minutes",
             "create the role, or correct its definition or `spec.roles`. The user then becomes ready by itself"),
     NotGranted(
+            AtOnce,
             "False",
-            "`Stalled`: the cluster of another namespace does not grant these roles to this namespace, does not exist, or"
+            "the cluster of another namespace does not grant these roles to this namespace, does not exist, or"
                     + " is not watched by this operator. The user has no access",
             "ask the owner of the cluster for an entry in `spec.auth.grants`, or correct the spec"),
     InvalidSpec(
+            AtOnce,
             "False",
-            "`Stalled`: a field is not valid. The user has no access",
+            "a field is not valid. The user has no access",
             "correct the field that the message names"),
     TooManyUsers(
+            AtOnce,
             "False",
-            "`Stalled`: the cluster has 500 other ElasticUsers, or their names and roles fill its file realm. The user has"
+            "the cluster has 500 other ElasticUsers, or their names and roles fill its file realm. The user has"
                     + " no access",
             "delete ElasticUsers that are not needed, or give them fewer roles"),
     NameTaken(
+            AtOnce,
             "False",
-            "`Stalled`: a Secret with the needed name exists and belongs to something else. It is not changed",
+            "a Secret with the needed name exists and belongs to something else. It is not changed",
             "delete that Secret, or set another `spec.secretName`"),
     NotAccepted(
+            AtOnce,
             "False",
-            "`Stalled`: after ten minutes, a node still refuses the login",
+            "after ten minutes, a node still refuses the login",
             "see whether the ElasticCluster is paused or `Stalled`"),
     KeyRefused(
+            AtOnce,
             "False",
-            "`Stalled`: Elasticsearch refuses to create an API key. Version 7 has API keys only with TLS",
+            "Elasticsearch refuses to create an API key. Version 7 has API keys only with TLS",
             "see its answer in the message, or use `credential: Password`"),
     Rejected(
+            AtOnce,
             "False",
-            "`Stalled`: the API server refuses a Secret: an admission policy, a quota, an immutable Secret",
+            "the API server refuses a Secret: an admission policy, a quota, an immutable Secret",
             "see the answer of the API server in the message"),
-    ApiServerError("False", "a Secret could not be read or written", "wait. The operator tries again");
+    AddressUnusable(
+            AtOnce,
+            "False",
+            "the certificate of the cluster does not cover `url`, or `spec.url` does not fit the cluster. The login works",
+            "set `spec.url` to a name of the certificate, or add the name to the certificate"),
+    CertificateNotVerifiable(
+            AtOnce,
+            "False",
+            "a client such as OpenSSL cannot verify the nodes with `ca.crt`, for example because the root is missing. The login works",
+            "correct the Secret of the cluster's certificate or authority: the message says how"),
+    ClientCertificateMissing(
+            AtOnce,
+            "False",
+            "the cluster requires a client certificate and has a PKI realm, so a user in another namespace gets none. The login works",
+            "give the application a certificate of its own, or see the message"),
+    BlockedByNetworkPolicy(
+            AtOnce,
+            "False",
+            "the NetworkPolicies of the cluster's pods admit no pod of this namespace on port 9200",
+            "allow the namespace, or set `spec.url` to an address that the application can reach"),
+    ApiServerError(Later, "False", "a Secret could not be read or written", "wait. The operator tries again");
 
+    private final Urgency urgency;
     private final String status;
     private final String meaning;
     private final String help;
 
-    UserReason(String status, String meaning, String help) {
+    UserReason(Urgency urgency, String status, String meaning, String help) {
+        this.urgency = urgency;
         this.status = status;
         this.meaning = meaning;
         this.help = help;
     }
 
-    /** The status of the condition Ready with this reason. */
+    @Override
+    public Urgency urgency() {
+        return urgency;
+    }
+
+    @Override
     public String status() {
         return status;
     }
 
+    @Override
     public String meaning() {
         return meaning;
     }
 
+    @Override
     public String help() {
         return help;
     }

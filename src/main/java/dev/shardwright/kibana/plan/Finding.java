@@ -1,10 +1,10 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.api.ExplainedReason;
 
 /**
  * Why something does not happen, for a condition.
  *
  * @param message what is wrong or what Kibana waits for, and what to do
  */
-public record Finding(KibanaReason reason, String message) {}
+public record Finding(ExplainedReason reason, String message) {}

@@ -2,15 +2,18 @@ package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
+import dev.shardwright.api.Urgency;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.kubernetes.status.DeploymentHealth;
+import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,20 +40,38 @@ public record KibanaConditions(
 
     /** Ready, Reconciling and Stalled. */
     public List<Condition> all() {
-        return DeploymentHealth.stalledFirst(List.of(ready(), reconciling(), stalled()));
+        List<StalledRule.Wait> waits = new ArrayList<>();
+        // A wait of a Kibana can have progress, so WaitRule measures its time. If it lasts, it is the problem NoProgress.
+        work().ifPresent(work -> waits.add(new StalledRule.Wait(work.reason(), work.message(), Urgency.Never)));
+        problem()
+                .or(this::longWait)
+                .ifPresent(problem ->
+                        waits.add(new StalledRule.Wait(problem.reason(), problem.message(), Urgency.AtOnce)));
+        List<Condition> all = new ArrayList<>(StalledRule.with(kibana, now, List.of(ready()), waits));
+        if (kibana.getSpec().paused()) {
+            all.add(
+                    1,
+                    of(
+                            ConditionType.Reconciling,
+                            "False",
+                            ConditionReason.Paused,
+                            "spec.paused is true: the operator changes nothing"));
+        }
+        return StalledRule.withBoth(kibana, now, all);
     }
 
     /** The value for status.waitingSince; null if nothing is in progress. */
     public String waitingSince() {
-        return WaitRule.since(kibana, reconciling(), rollout, now)
-                .map(Timestamps::text)
-                .orElse(null);
+        return since().map(Timestamps::text).orElse(null);
     }
 
     private Condition ready() {
         int replicas = kibana.getSpec().replicas();
         if (replicas == 0) {
             return of(ConditionType.Ready, "False", KibanaReason.Stopped, "spec.replicas is 0");
+        }
+        if (isClusterHibernated()) {
+            return of(ConditionType.Ready, "False", ConnectionReason.ClusterHibernated, noAnswer.orElseThrow().message());
         }
         if (rollout.ready() >= replicas) {
             return of(ConditionType.Ready, "True", KibanaReason.Available, "open " + address);
@@ -63,48 +84,32 @@ public record KibanaConditions(
         return of(ConditionType.Ready, why.reason().status(), why.reason(), why.message());
     }
 
-    private Condition reconciling() {
-        if (kibana.getSpec().paused()) {
-            return of(
-                    ConditionType.Reconciling,
-                    "False",
-                    ConditionReason.Paused,
-                    "spec.paused is true: the operator changes nothing");
-        }
-        Optional<Finding> waits =
-                findings.stream().filter(f -> !f.reason().isActionNeeded()).findFirst();
-        if (waits.isPresent()) {
-            return of(
-                    ConditionType.Reconciling,
-                    "True",
-                    waits.get().reason(),
-                    waits.get().message());
-        }
-        return isComplete || problem().isPresent()
-                ? of(ConditionType.Reconciling, "False", ConditionReason.Done, "no change is in progress")
-                : of(
-                        ConditionType.Reconciling,
-                        "True",
-                        KibanaReason.Starting,
-                        "pods with the current configuration are being started");
+    private boolean isClusterHibernated() {
+        return noAnswer.isPresent() && noAnswer.get().reason() == ConnectionReason.ClusterHibernated;
     }
 
-    private Condition stalled() {
-        return problem()
-                .or(this::longWait)
-                .map(p -> of(ConditionType.Stalled, "True", p.reason(), p.message()))
-                .orElseGet(() -> of(
-                        ConditionType.Stalled,
-                        "False",
-                        ConditionReason.NoActionNeeded,
-                        "there is no problem that needs an action"));
+    /** What is in progress. */
+    private Optional<Finding> work() {
+        if (kibana.getSpec().paused() || isClusterHibernated()) {
+            return Optional.empty();
+        }
+        Optional<Finding> wait =
+                findings.stream().filter(f -> !f.reason().isActionNeeded()).findFirst();
+        if (wait.isPresent() || isComplete || problem().isPresent()) {
+            return wait;
+        }
+        return Optional.of(new Finding(KibanaReason.Starting, "pods with the current configuration are being started"));
+    }
+
+    private Optional<Instant> since() {
+        return work().map(work -> WaitRule.since(kibana, work, rollout, now));
     }
 
     private Optional<Finding> longWait() {
-        return WaitRule.since(kibana, reconciling(), rollout, now)
-                .filter(since -> !now.isBefore(since.plus(WaitRule.LONGEST)))
+        return since()
+                .filter(since -> !now.isBefore(since.plus(StalledRule.LONGEST_WAIT)))
                 .map(since -> new Finding(
-                        KibanaReason.NoProgress, "no progress since " + Timestamps.text(since) + ": " + cause()));
+                        KibanaReason.NoProgress, cause() + ". There is no progress since " + Timestamps.text(since)));
     }
 
     private String cause() {

@@ -4,19 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.api.ConditionType;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
-/**
- * Makes conditions readable for Flux and Helm. Their library kstatus reports a failure only for {@code Stalled}, and
- * waits without an end for a resource that is merely not ready.
- */
+/** What kstatus, the library of Flux and Helm, needs in the status of every kind. */
 public final class DeploymentHealth {
-    /** These reasons end when another resource is ready. The health check for Argo CD has the same list. */
-    public static final Set<String> WAITS_FOR_ANOTHER = Set.of(
-            "ClusterMissing", "ClusterNotFormed", "InUse", "RepositoryMissing", "RepositoryNotReady", "UnknownClient");
 
     private static final String OBSERVED = "observedGeneration";
     private static final int NEVER = -1;
@@ -33,19 +25,6 @@ public final class DeploymentHealth {
 
     public static boolean isDefaultStatus(JsonNode status) {
         return status.size() == 1 && status.path(OBSERVED).asLong() == NEVER;
-    }
-
-    /** For a kind whose result is Ready: this condition, the others, and Stalled if a user must correct something. */
-    public static List<Condition> withStalled(Condition ready, Condition... others) {
-        List<Condition> all = new ArrayList<>(List.of(ready));
-        all.addAll(List.of(others));
-        if (ready.getStatus().equals("False") && !WAITS_FOR_ANOTHER.contains(ready.getReason())) {
-            all.add(new ConditionBuilder(ready)
-                    .withType(ConditionType.Stalled.name())
-                    .withStatus("True")
-                    .build());
-        }
-        return List.copyOf(all);
     }
 
     /** If Reconciling and Stalled are both True, kstatus uses the first one. So they change places if necessary. */

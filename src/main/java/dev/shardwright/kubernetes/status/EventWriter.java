@@ -1,18 +1,22 @@
 package dev.shardwright.kubernetes.status;
 
+import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.ApiErrors;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +46,15 @@ public final class EventWriter {
                 new ObjectMetaBuilder()
                         .withGenerateName(about.getMetadata().getName() + ".")
                         .build());
+    }
+
+    /** Writes the events for a resource that has got these conditions in place of those in its status. */
+    public void writeChanges(
+            CustomResource<?, ? extends HasConditions> resource, List<Condition> conditions, Instant now) {
+        for (ConditionEvents.Change change : ConditionEvents.of(resource, conditions)) {
+            Condition condition = change.condition();
+            write(resource, change.type(), condition::getReason, condition.getMessage(), now);
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
@@ -40,7 +41,7 @@ final class Refusals {
         }
         return why.isPermanent()
                 ? new FailedException(
-                        SnapshotReason.Refused, "Elasticsearch refused the snapshot: " + ErrorText.of(why))
+                        ConnectionReason.Refused, "Elasticsearch refused the snapshot: " + ErrorText.of(why))
                 : new WaitingException(SnapshotReason.NotAccepted, ErrorText.of(why));
     }
 }

@@ -3,7 +3,6 @@ package dev.shardwright.snapshot.backup;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.workflow.WaitingException;
@@ -38,9 +37,7 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
 
     private SnapshotRepository require(boolean writable) {
         SnapshotRepository repository = repository();
-        if (references.cluster(snapshot) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
-            throw new WaitingException(reason, message);
-        }
+        references.cluster(snapshot).require();
         if (repository.getSpec().readOnly() && writable) {
             throw new WaitingException(
                     SnapshotReason.RepositoryReadOnly,

@@ -56,7 +56,7 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
                                 .collect(Collectors.toSet()))
                         .build(),
                 context);
-        references = new KubernetesSnapshotReferences(client, clock, directory, repositories, signal::changed);
+        references = new KubernetesSnapshotReferences(client, link, repositories);
         return List.of(signal, repositories);
     }
 

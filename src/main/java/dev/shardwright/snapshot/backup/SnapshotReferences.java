@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.backup;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.snapshot.verification.Counts;
 import java.util.Optional;
 
@@ -12,13 +12,7 @@ interface SnapshotReferences {
     Optional<SnapshotRepository> repository(Snapshot snapshot);
 
     /** The cluster of the repository. */
-    ClusterResolver.Lookup cluster(Snapshot snapshot);
-
-    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
-    boolean mayNotKnowCluster(Snapshot snapshot);
-
-    /** Whether that cluster exists in the API server, but was not reconciled by this operator yet. */
-    boolean isClusterUnseen(Snapshot snapshot);
+    LinkState cluster(Snapshot snapshot);
 
     /** The UUID of the cluster; empty if it is not known. */
     Optional<String> clusterUuid(Snapshot snapshot);

@@ -13,10 +13,10 @@ import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.Mount;
-import dev.shardwright.workflow.reconcile.ResultConditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -215,7 +215,7 @@ final class SnapshotReport {
         return s.toBuilder()
                 .observedGeneration(resource.getMetadata().getGeneration())
                 .waitingFor(waitingFor)
-                .conditions(ResultConditions.with(
+                .conditions(StalledRule.with(
                         resource, now, List.of(Conditions.of(resource, now, SUCCEEDED, status, reason, message))))
                 .build();
     }

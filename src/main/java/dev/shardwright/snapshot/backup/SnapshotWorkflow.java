@@ -70,9 +70,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         if (status().finishedAt() != null) {
             return;
         }
-        while (references.mayNotKnowCluster(run.resource())) {
-            run.sleep(POLL);
-        }
+        references.cluster(run.resource()).requireSeen();
         try {
             if (status().startedAt() == null) {
                 new EarlierSnapshot(run, references, cluster, objects)

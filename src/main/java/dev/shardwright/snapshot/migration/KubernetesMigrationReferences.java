@@ -8,10 +8,8 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.DeletedClusters;
-import dev.shardwright.connection.StartupGracePeriod;
-import dev.shardwright.connection.WatchedClusters;
+import dev.shardwright.connection.ClusterLink;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
@@ -31,41 +29,35 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The objects that Migrations use. The resources that Migrations create are in the caches of the operator. */
 final class KubernetesMigrationReferences implements MigrationReferences, WorkflowReconciler.RelatedObjects {
     private final KubernetesClient client;
     private final InstantSource clock;
-    private final ClusterDirectory directory;
     private final Map<Class<? extends HasMetadata>, InformerEventSource<?, Migration>> children;
-    private final WatchedClusters sources;
-    private final WatchedClusters targets;
+    private final ClusterLink sources;
+    private final ClusterLink targets;
     private final SecretsInUse secrets;
     private final EventWriter events;
-    private final StartupGracePeriod gracePeriod;
-    private final DeletedClusters deleted;
 
-    /** @param changed called with each Migration whose Secrets have changed */
+    /** @param targets the link to the targets. It is closed with this object */
     KubernetesMigrationReferences(
             KubernetesClient client,
             InstantSource clock,
-            ClusterDirectory directory,
-            EventSourceContext<Migration> context,
-            Consumer<ResourceID> changed) {
+            ClusterLink sources,
+            ClusterLink targets,
+            EventSourceContext<Migration> context) {
         this.client = client;
         this.clock = clock;
-        this.directory = directory;
+        
         this.children = Map.of(
                 SnapshotRepository.class, source(SnapshotRepository.class, context),
                 Snapshot.class, source(Snapshot.class, context),
                 Restore.class, source(Restore.class, context));
-        this.sources = new WatchedClusters(client, directory, changed);
-        this.targets = new WatchedClusters(client, directory, changed);
+        this.sources = sources;
+        this.targets = targets;
         this.secrets = new SecretsInUse(client);
-        this.deleted = new DeletedClusters(client);
-        this.gracePeriod = new StartupGracePeriod(clock, deleted::isGone);
         this.events = new EventWriter(client);
     }
 
@@ -133,25 +125,21 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(Migration migration, MigrationSide side) {
-        WatchedClusters clusters = side.equals(migration.getSpec().source()) ? sources : targets;
-        return clusters.of(ResourceID.fromResource(migration), side);
+    public LinkState cluster(Migration migration, MigrationSide side) {
+        return link(migration, side).state(migration, side);
     }
 
-    @Override
-    public boolean mayNotKnowClusters(Migration migration) {
-        return sides(migration).anyMatch(side -> gracePeriod.mayNotKnow(cluster(migration, side)));
+    private ClusterLink link(Migration migration, MigrationSide side) {
+        return side.equals(migration.getSpec().source()) ? sources : targets;
     }
 
     @Override
     public Optional<String> changing(Migration migration) {
         return sides(migration)
-                .map(MigrationSide::clusterRef)
-                .flatMap(Stream::ofNullable)
-                .flatMap(ref -> directory
-                        .find(migration.getMetadata().getNamespace(), ref.name())
+                .flatMap(side -> link(migration, side)
+                        .entry(migration, side)
                         .flatMap(ClusterDirectory.Entry::changing)
-                        .map(what -> "ElasticCluster " + ref.name() + ": " + what)
+                        .map(what -> "ElasticCluster " + side.clusterName() + ": " + what)
                         .stream())
                 .findFirst();
     }
@@ -161,8 +149,8 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
         ClusterRef source = migration.getSpec().source().clusterRef();
         String namespace = migration.getMetadata().getNamespace();
         return source != null
-                && directory.find(namespace, source.name()).isEmpty()
-                && deleted.isGone(namespace, source)
+                && sources.entry(migration, migration.getSpec().source()).isEmpty()
+                && sources.isDeleted(migration, migration.getSpec().source())
                 && client.persistentVolumeClaims()
                         .inNamespace(namespace)
                         .withLabel(Labels.CLUSTER, source.name())
@@ -192,13 +180,13 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
 
     @Override
     public void forget(ResourceID migration) {
-        sources.forget(migration);
+        
         targets.forget(migration);
     }
 
     @Override
     public void close() {
-        sources.close();
+        
         targets.close();
     }
 }

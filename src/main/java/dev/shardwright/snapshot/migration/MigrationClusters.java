@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Cutover.AliasSwitch;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -55,7 +55,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         if (outcome instanceof Outcome.Refused<WriteBlock>(var why)
                 && !why.type().equals(GONE)) {
             if (why.type().equals(BUSY)) {
-                throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+                throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
             }
             throw refused("writes to the source could not be blocked: ", why);
         }
@@ -191,6 +191,6 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     }
 
     private static FailedException refused(String failure, ErrorResponse why) {
-        return new FailedException(SnapshotReason.Refused, failure + ErrorText.of(why));
+        return new FailedException(ConnectionReason.Refused, failure + ErrorText.of(why));
     }
 }

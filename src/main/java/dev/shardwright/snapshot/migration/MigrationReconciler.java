@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.migration;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
@@ -44,7 +45,8 @@ public final class MigrationReconciler
 
     @Override
     public List<EventSource<?, Migration>> prepareEventSources(EventSourceContext<Migration> context) {
-        references = new KubernetesMigrationReferences(client, clock, directory, context, signal::changed);
+        ClusterLink targets = new ClusterLink(client, clock, directory, signal::changed);
+        references = new KubernetesMigrationReferences(client, clock, link, targets, context);
         List<EventSource<?, Migration>> all = new ArrayList<>(references.sources());
         all.add(signal);
         return all;

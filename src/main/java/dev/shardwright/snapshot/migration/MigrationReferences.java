@@ -4,7 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -28,10 +28,7 @@ interface MigrationReferences {
     void apply(Service service);
 
     /** The source or the target. */
-    ClusterResolver.Lookup cluster(Migration migration, MigrationSide side);
-
-    /** Whether the operator has just started, and may not know the clusters yet. */
-    boolean mayNotKnowClusters(Migration migration);
+    LinkState cluster(Migration migration, MigrationSide side);
 
     /** The nodes of either cluster that are being restarted or removed, as a message; empty if there are none. */
     Optional<String> changing(Migration migration);

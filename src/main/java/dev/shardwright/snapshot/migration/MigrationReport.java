@@ -14,7 +14,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.workflow.reconcile.ResultConditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -330,7 +330,7 @@ final class MigrationReport {
                         () -> condition(COPIED, UNKNOWN, SnapshotReason.NotYet, "the first copy is not complete yet")));
         all.add(condition(SUCCEEDED, status, reason, message));
         writable(plain, stalledReason).ifPresent(all::add);
-        return next.conditions(ResultConditions.with(migration, now, all)).build();
+        return next.conditions(StalledRule.with(migration, now, all)).build();
     }
 
     /** The condition that says whether the source accepts writes; empty if this Migration has never blocked them. */

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.CatchUpStatus;
 import dev.shardwright.api.snapshot.Cutover;
@@ -12,6 +13,7 @@ import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.kubernetes.Origin;
@@ -449,7 +451,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     /** A request may have waited for others to the same cluster. */
     private void requireRecent(Instant checked) {
         if (run.now().isAfter(checked.plus(CHECK_LASTS))) {
-            throw new WaitingException(SnapshotReason.Overloaded, "the target was busy: the source is checked again");
+            throw new WaitingException(ConnectionReason.Overloaded, "the target was busy: the source is checked again");
         }
     }
 
@@ -541,9 +543,11 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** After its start, the operator does not know all ElasticClusters yet. */
     void waitForClusters() {
-        while (references.mayNotKnowClusters(migration())) {
-            run.sleep(POLL);
-        }
+        links().forEach(LinkState::requireSeen);
+    }
+
+    private List<LinkState> links() {
+        return List.of(references.cluster(migration(), spec().source()), references.cluster(migration(), spec().target()));
     }
 
     /** How long writes can still be blocked; empty if they are not blocked. It is not positive if the time is over. */
@@ -577,7 +581,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     @Override
     public MigrationStatus waiting(WaitingException why) {
-        return report().waiting(why.reason(), why.getMessage());
+        return HibernationRule.cause(why.reason(), migration(), links())
+                .map(cause -> report().waiting(cause.reason(), cause.message()))
+                .orElseGet(() -> report().waiting(why.reason(), why.getMessage()));
     }
 
     /** The next attempt is not later than the end of the time for which writes can be blocked. */

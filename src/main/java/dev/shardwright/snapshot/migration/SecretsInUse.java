@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
-import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.ExternalCluster;
 import dev.shardwright.kubernetes.apply.ServerSideApply;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -58,7 +58,7 @@ record SecretsInUse(KubernetesClient client) {
     }
 
     private static WaitingException missing(String message) {
-        return new WaitingException(SnapshotReason.SecretMissing, message);
+        return new WaitingException(ConnectionReason.SecretMissing, message);
     }
 
     /** Removes the finalizer from all Secrets of a Migration, if it does not need them any more. */
@@ -95,7 +95,7 @@ record SecretsInUse(KubernetesClient client) {
 
     private static Set<String> names(Migration migration) {
         return Stream.of(migration.getSpec().source(), migration.getSpec().target())
-                .flatMap(side -> ClusterResolver.secrets(side).stream())
+                .flatMap(side -> ExternalCluster.secrets(side).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.index.IndexDetails;
@@ -36,7 +37,7 @@ record SourceIndices(
     static SourceIndices of(Selection selection) {
         if (!selection.unreadable().isEmpty()) {
             throw new WaitingException(
-                    SnapshotReason.UnexpectedAnswer,
+                    ConnectionReason.UnexpectedAnswer,
                     "on the source, " + selection.unreadable().getFirst().message());
         }
         return new SourceIndices(

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.workflow.WaitingException;
 import java.net.InetAddress;
@@ -33,7 +33,7 @@ record TargetLookup(ClusterDomain domain, Predicate<String> resolves) {
         // The Service is a CNAME, to which no search path is applied. The final dot has the same effect.
         if (!resolves.test(host.endsWith(".") ? host : host + ".")) {
             throw new WaitingException(
-                    SnapshotReason.Unreachable,
+                    ConnectionReason.Unreachable,
                     "spec.cutover.service: DNS has no address for " + host + ", to which Service " + traffic.name()
                             + " will point. The source still accepts writes. "
                             + (target.clusterRef() != null

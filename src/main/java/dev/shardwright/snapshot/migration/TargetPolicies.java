@@ -2,9 +2,9 @@ package dev.shardwright.snapshot.migration;
 
 import static dev.shardwright.snapshot.migration.DefinitionContent.POLICY;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -125,7 +125,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         }
         if (!failed.isEmpty()) {
             throw new WaitingException(
-                    SnapshotReason.Refused,
+                    ConnectionReason.Refused,
                     POLICY + " cannot be changed on the target for " + ShortList.of(failed.keySet()) + " ("
                             + failed.values().iterator().next() + "): correct the cause. " + advice);
         }

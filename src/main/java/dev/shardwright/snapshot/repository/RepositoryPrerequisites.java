@@ -1,8 +1,9 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
@@ -26,7 +27,8 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
                                 .filter(other -> refusal(other).isEmpty())
                                 .toList()));
         require(SnapshotReason.SecretMissing, missingCredentials());
-        if (references.cluster(repository) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
+        if (references.cluster(repository) instanceof LinkState.Unusable(var reason, var message)
+                && reason != ConnectionReason.Unreachable) {
             throw new FailedException(reason, message);
         }
         if (!Registration.of(repository).isOfOthers()) {

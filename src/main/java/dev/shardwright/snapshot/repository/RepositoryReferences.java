@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.IdentitySupport;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Collection;
 import java.util.Optional;
@@ -10,13 +10,7 @@ import java.util.Set;
 
 /** The objects that a SnapshotRepository depends on, in their current state. */
 interface RepositoryReferences {
-    ClusterResolver.Lookup cluster(SnapshotRepository repository);
-
-    /** Whether the operator has just started and cannot know yet whether that cluster exists. */
-    boolean mayNotKnowCluster(SnapshotRepository repository);
-
-    /** Whether that cluster exists in the API server, but was not reconciled by this operator yet. */
-    boolean isClusterUnseen(SnapshotRepository repository);
+    LinkState cluster(SnapshotRepository repository);
 
     /** The UUID of the cluster; empty if it is not known. */
     Optional<String> clusterUuid(SnapshotRepository repository);

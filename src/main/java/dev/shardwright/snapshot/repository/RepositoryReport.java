@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -11,7 +10,7 @@ import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.kubernetes.status.DeploymentHealth;
+import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,9 +33,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
     /** While the repository is verified again, the earlier result is valid for this time. */
     private static final Duration WHILE_VERIFYING = RepositoryWorkflow.VERIFICATION_PERIOD.plusMinutes(2);
 
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
-
-    /** A user must correct something. */
+    /** The repository cannot be used. */
     SnapshotRepositoryStatus failed(Reason reason, String message) {
         return with("False", reason, message);
     }
@@ -139,29 +136,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
     }
 
     private List<Condition> conditions(String ready, Reason reason, String message) {
-        Condition result = Conditions.of(resource, now, READY, ready, reason, message);
-        return waitsTooLong(result)
-                ? List.of(
-                        result,
-                        Conditions.of(
-                                resource,
-                                now,
-                                ConditionType.Stalled.name(),
-                                "True",
-                                reason,
-                                "the repository could not be checked for " + LONGEST_WAIT.toMinutes() + " minutes: "
-                                        + message))
-                : DeploymentHealth.withStalled(result);
-    }
-
-    /** The restart of a large cluster takes longer, and the ElasticCluster reports it if that stops. */
-    private boolean waitsTooLong(Condition ready) {
-        return ready.getStatus().equals("Unknown")
-                && !SnapshotReason.ClusterChanging.isOf(ready)
-                && STEPS.stream().noneMatch(step -> step.isOf(ready))
-                && Timestamps.parse(ready.getLastTransitionTime())
-                        .filter(since -> !now.isBefore(since.plus(LONGEST_WAIT)))
-                        .isPresent();
+        return StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message)));
     }
 
     private Optional<SnapshotRepositoryStatus> written() {

@@ -86,10 +86,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     @Override
     public void run() {
-        if (references.mayNotKnowCluster(run.resource())) {
-            run.repeatAfter(POLL);
-            return;
-        }
+        references.cluster(run.resource()).requireSeen();
         try {
             new RepositoryPrerequisites(run.resource(), references).check();
             if (!isVerified()) {

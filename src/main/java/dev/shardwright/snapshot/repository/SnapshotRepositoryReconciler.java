@@ -51,8 +51,7 @@ public final class SnapshotRepositoryReconciler
     @Override
     public List<EventSource<?, SnapshotRepository>> prepareEventSources(
             EventSourceContext<SnapshotRepository> context) {
-        references = new KubernetesRepositoryReferences(
-                client, clock, directory, context.getPrimaryCache(), signal::changed);
+        references = new KubernetesRepositoryReferences(client, link, context.getPrimaryCache(), signal::changed);
         directory.onChange(context.getPrimaryCache(), signal::changed);
         return List.of(signal);
     }

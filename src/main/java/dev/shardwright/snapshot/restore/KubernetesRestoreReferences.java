@@ -1,13 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.DeletedClusters;
-import dev.shardwright.connection.WatchedClusters;
+import dev.shardwright.connection.ClusterLink;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -33,25 +30,23 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     private final KubernetesClient client;
     private final Cache<Snapshot> snapshots;
     private final Cache<SnapshotRepository> repositories;
-    private final WatchedClusters repositoryClusters;
-    private final WatchedClusters others;
-    private final DeletedClusters gone;
+    private final ClusterLink link;
+    private final ClusterLink comparedWith;
     /** External clusters. Their Secrets may be deleted before the Restore when all are deleted together. */
-    private final Map<ResourceID, ClusterResolver.Lookup> outside = new ConcurrentHashMap<>();
+    private final Map<ResourceID, LinkState> outside = new ConcurrentHashMap<>();
 
-    /** @param changed called with each Restore whose Secrets have changed */
+    /** @param comparedWith the link to the clusters in spec.compareWith. It is closed with this object */
     KubernetesRestoreReferences(
             KubernetesClient client,
-            ClusterDirectory clusters,
+            ClusterLink link,
+            ClusterLink comparedWith,
             Cache<Snapshot> snapshots,
-            Cache<SnapshotRepository> repositories,
-            Consumer<ResourceID> changed) {
+            Cache<SnapshotRepository> repositories) {
         this.client = client;
         this.snapshots = snapshots;
         this.repositories = repositories;
-        this.repositoryClusters = new WatchedClusters(client, clusters, changed);
-        this.others = new WatchedClusters(client, clusters, changed);
-        this.gone = new DeletedClusters(client);
+        this.link = link;
+        this.comparedWith = comparedWith;
     }
 
     @Override
@@ -68,26 +63,25 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(Restore restore, Place place) {
+    public LinkState cluster(Restore restore, Place place) {
         ResourceID id = ResourceID.fromResource(restore);
-        ClusterResolver.Lookup lookup = repositoryClusters.of(id, place);
+        LinkState lookup = link.state(restore, place);
         if (place.external() == null) {
             return lookup;
         }
-        if (lookup instanceof ClusterResolver.Lookup.Found) {
+        if (lookup instanceof LinkState.Usable) {
             outside.put(id, lookup);
             return lookup;
         }
         // An existing Secret is always used, because its owner may have removed the address from it.
-        boolean isSecretGone = lookup instanceof ClusterResolver.Lookup.Missing missing
-                && missing.reason() == SnapshotReason.SecretMissing;
+        boolean isSecretGone = lookup.is(ConnectionReason.SecretMissing);
         return isSecretGone && restore.isMarkedForDeletion() ? outside.getOrDefault(id, lookup) : lookup;
     }
 
     @Override
     public boolean isClusterGone(Restore restore, Place place) {
-        return cluster(restore, place) instanceof ClusterResolver.Lookup.Missing
-                && gone.isGone(restore.getMetadata().getNamespace(), place.clusterRef());
+        return cluster(restore, place) instanceof LinkState.Unusable
+                && link.isDeleted(restore, place);
     }
 
     @Override
@@ -120,8 +114,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     }
 
     @Override
-    public ClusterResolver.Lookup comparedWith(Restore restore) {
-        return others.of(ResourceID.fromResource(restore), restore.getSpec().compareWith());
+    public LinkState comparedWith(Restore restore) {
+        return comparedWith.state(restore, restore.getSpec().compareWith());
     }
 
     @Override
@@ -153,13 +147,11 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     @Override
     public void forget(ResourceID restore) {
         outside.remove(restore);
-        repositoryClusters.forget(restore);
-        others.forget(restore);
+        comparedWith.forget(restore);
     }
 
     @Override
     public void close() {
-        repositoryClusters.close();
-        others.close();
+        comparedWith.close();
     }
 }

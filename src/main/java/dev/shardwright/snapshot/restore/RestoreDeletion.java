@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
@@ -59,7 +59,7 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
         }
         TargetCluster cluster = clusters.at(() -> references.cluster(restore, record.place()), run::check);
         record.undo().apply(cluster).ifPresent(why -> {
-            throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+            throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
         });
     }
 

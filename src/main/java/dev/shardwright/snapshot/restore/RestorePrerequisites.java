@@ -7,7 +7,6 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
-import dev.shardwright.connection.ClusterResolver;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.repository.RepositoryReadiness;
@@ -36,9 +35,7 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                 Registration.name(repository),
                 Optional.ofNullable(restore.getSpec().snapshot())
                         .orElseGet(() -> snapshot.orElseThrow().getStatus().snapshot()));
-        if (references.cluster(restore, place) instanceof ClusterResolver.Lookup.Missing(var reason, var message)) {
-            throw new WaitingException(reason, message);
-        }
+        references.cluster(restore, place).require();
         RepositoryReadiness.blocker(repository).ifPresent(why -> {
             throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
         });

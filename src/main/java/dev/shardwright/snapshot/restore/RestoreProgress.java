@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -69,7 +70,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
         if (outcome instanceof Outcome.Refused<List<ShardRecovery>>(var why)
                 && why.type().equals("cluster_block_exception")) {
             throw new WaitingException(
-                    SnapshotReason.Refused,
+                    ConnectionReason.Refused,
                     "the progress cannot be read: " + ErrorText.of(why)
                             + " To continue, remove the block of this index:"
                             + " PUT /<index>/_settings {\"index.blocks.metadata\": null}");
@@ -85,7 +86,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                     throw new FailedException(
                             SnapshotReason.RestoreFailed, "an index was deleted during the restore: " + why.reason());
                 }
-                throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+                throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
             }
         };
     }

@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
@@ -58,7 +59,8 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
     public List<EventSource<?, Restore>> prepareEventSources(EventSourceContext<Restore> context) {
         InformerEventSource<SnapshotRepository, Restore> repositories = informer(SnapshotRepository.class, context);
         InformerEventSource<Snapshot, Restore> snapshots = informer(Snapshot.class, context);
-        references = new KubernetesRestoreReferences(client, directory, snapshots, repositories, signal::changed);
+        ClusterLink comparedWith = new ClusterLink(client, clock, directory, signal::changed);
+        references = new KubernetesRestoreReferences(client, link, comparedWith, snapshots, repositories);
         return List.of(signal, repositories, snapshots);
     }
 

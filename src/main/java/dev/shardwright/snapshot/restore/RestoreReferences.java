@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -19,7 +19,7 @@ interface RestoreReferences {
     Optional<SnapshotRepository> repository(Restore restore);
 
     /** The cluster into which indices are restored. */
-    ClusterResolver.Lookup cluster(Restore restore, Place place);
+    LinkState cluster(Restore restore, Place place);
 
     /** Whether that cluster was deleted. A cluster that does not answer is not deleted. */
     boolean isClusterGone(Restore restore, Place place);
@@ -28,7 +28,7 @@ interface RestoreReferences {
     List<PodTemplateSpec> pods(Restore restore, Place place);
 
     /** The cluster of spec.compareWith. */
-    ClusterResolver.Lookup comparedWith(Restore restore);
+    LinkState comparedWith(Restore restore);
 
     /** The counts of the Snapshot for the snapshot with this name; empty if there are none. */
     Optional<Counts> counts(Restore restore, String snapshot);

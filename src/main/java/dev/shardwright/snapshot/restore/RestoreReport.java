@@ -14,11 +14,11 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.Mount;
-import dev.shardwright.workflow.reconcile.ResultConditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -289,7 +289,7 @@ final class RestoreReport {
                 .cluster(place.map(Place::clusterName).orElse(before.cluster()))
                 .repository(place.map(Place::repository).orElse(before.repository()))
                 .snapshot(place.map(Place::snapshot).orElse(before.snapshot()))
-                .conditions(ResultConditions.with(
+                .conditions(StalledRule.with(
                         resource, now, List.of(Conditions.of(resource, now, SUCCEEDED, succeeded, reason, message))))
                 .build();
     }

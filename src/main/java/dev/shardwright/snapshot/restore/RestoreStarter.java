@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -228,7 +229,7 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
                             });
                     all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
                         throw new WaitingException(
-                                SnapshotReason.Refused,
+                                ConnectionReason.Refused,
                                 "another client has created index " + index.name() + " since the check");
                     });
                     return send(api);
@@ -249,10 +250,10 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
     private static void requireAccepted(Outcome<Done> outcome, String failure, String aliases) {
         if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (TEMPORARY.contains(why.type())) {
-                throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+                throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
             }
             throw new FailedException(
-                    SnapshotReason.Refused,
+                    ConnectionReason.Refused,
                     failure + ErrorText.of(why) + (why.reason().contains("write index") ? aliases : ""));
         }
     }

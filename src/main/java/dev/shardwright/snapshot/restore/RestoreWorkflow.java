@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
@@ -246,7 +247,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     private void undoChanges(RestoreRecord record) {
         record.undo().apply(cluster(record.place())).ifPresent(why -> {
             throw new WaitingException(
-                    SnapshotReason.Refused, "the index settings could not be set back: " + ErrorText.of(why));
+                    ConnectionReason.Refused, "the index settings could not be set back: " + ErrorText.of(why));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
@@ -100,7 +101,7 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
                 disabled.add(stream);
             } else if (!why.isUnknownRequest()) {
                 throw new WaitingException(
-                        SnapshotReason.Refused,
+                        ConnectionReason.Refused,
                         "the lifecycle of data stream " + stream + " could not be disabled, and may delete restored"
                                 + " indices: " + ErrorText.of(why)
                                 + " To continue, remove it: DELETE /_data_stream/" + stream + "/_lifecycle");

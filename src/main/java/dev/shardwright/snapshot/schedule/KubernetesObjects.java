@@ -6,9 +6,8 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotStatus;
-import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver;
-import dev.shardwright.connection.WatchedClusters;
+import dev.shardwright.connection.ClusterLink;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
@@ -25,7 +24,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads and changes the objects of schedules. */
@@ -40,15 +38,9 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
     private final StatusApply<Snapshot, SnapshotStatus> statuses;
     private final EventWriter events;
     private final DrillClusterRight right;
-    private final WatchedClusters clusters;
+    private final ClusterLink link;
 
-    /** @param changed called with each schedule whose Secrets have changed */
-    KubernetesObjects(
-            KubernetesClient client,
-            InstantSource clock,
-            ClusterDirectory directory,
-            RelatedResources caches,
-            Consumer<ResourceID> changed) {
+    KubernetesObjects(KubernetesClient client, InstantSource clock, ClusterLink link, RelatedResources caches) {
         this.client = client;
         this.clock = clock;
         this.caches = caches;
@@ -56,12 +48,12 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
         this.statuses = new StatusApply<>(client, Snapshot::new);
         this.events = new EventWriter(client);
         this.right = new DrillClusterRight(client);
-        this.clusters = new WatchedClusters(client, directory, changed);
+        this.link = link;
     }
 
     @Override
     public ScheduleView.Objects cached(SnapshotSchedule schedule) {
-        clusters.forget(ResourceID.fromResource(schedule)); // Its Secrets are watched only while requests are sent.
+        link.forget(ResourceID.fromResource(schedule)); // Its Secrets are watched only while requests are sent.
         return caches.of(schedule);
     }
 
@@ -83,8 +75,8 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
-        return RepositoryCluster.of(clusters, ResourceID.fromResource(schedule), repository);
+    public LinkState cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
+        return RepositoryCluster.of(link, schedule, repository);
     }
 
     @Override
@@ -112,15 +104,5 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
                         status.conditions().stream().filter(c -> !c.getType().equals(Run.EXPIRED)), Stream.of(expired))
                 .toList();
         statuses.write(snapshot, status.toBuilder().conditions(conditions).build());
-    }
-
-    @Override
-    public void forget(ResourceID schedule) {
-        clusters.forget(schedule);
-    }
-
-    @Override
-    public void close() {
-        clusters.close();
     }
 }

@@ -48,8 +48,22 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
     RecordedTimes following(String schedule, String timeZone, String since) {
         FollowedTimes now = followed.filter(f -> schedule.equals(f.schedule()) && timeZone.equals(f.timeZone()))
                 .filter(f -> Timestamps.parse(f.since()).isPresent())
-                .orElse(new FollowedTimes(schedule, timeZone, since));
+                .orElse(new FollowedTimes(schedule, timeZone, since, null));
         return new RecordedTimes(Optional.of(now), last, skipped);
+    }
+
+    /**
+     * The record after a hibernation of the cluster. The runs that were due during it are no failures. One run is due now in
+     * their place, because a cluster that is hibernated every night would otherwise never get a backup.
+     */
+    RecordedTimes resumed(Optional<Cron> cron, Instant now) {
+        if (followed.isEmpty() || cron.isEmpty() || due(cron.get(), now).isEmpty()) {
+            return this;
+        }
+        String time = Timestamps.text(now);
+        FollowedTimes resumed =
+                new FollowedTimes(followed.get().schedule(), followed.get().timeZone(), time, time);
+        return new RecordedTimes(Optional.of(resumed), last, skipped);
     }
 
     /** The record without a schedule in the spec. */
@@ -82,7 +96,13 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
         Instant after = Stream.concat(followed.flatMap(f -> Timestamps.parse(f.since())).stream(), last.stream())
                 .max(Comparator.naturalOrder())
                 .orElse(now);
-        return cron.last(now).filter(at -> at.isAfter(after)).map(at -> {
+        Optional<Instant> latest = cron.last(now).filter(at -> at.isAfter(after));
+        if (latest.isEmpty()) {
+            return followed.flatMap(f -> Timestamps.parse(f.resumedAt()))
+                    .filter(at -> !at.isAfter(now) && at.isAfter(last.orElse(Instant.MIN)))
+                    .map(at -> new Due(at, Optional.empty(), 0));
+        }
+        return latest.map(at -> {
             Optional<Instant> before = previous(cron, at, after);
             int skipped = 0;
             for (Optional<Instant> time = before;

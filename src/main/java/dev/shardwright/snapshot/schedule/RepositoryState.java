@@ -1,7 +1,10 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import java.util.Optional;
 
@@ -11,7 +14,7 @@ import java.util.Optional;
  * @param reason the reason if they cannot
  * @param message the message if they cannot
  */
-record RepositoryState(boolean isReady, SnapshotReason reason, String message) {
+record RepositoryState(boolean isReady, Reason reason, String message) {
     private static final RepositoryState READY = new RepositoryState(true, SnapshotReason.Scheduled, "");
 
     static RepositoryState of(String name, Optional<SnapshotRepository> found) {
@@ -28,9 +31,22 @@ record RepositoryState(boolean isReady, SnapshotReason reason, String message) {
         if (repository.getSpec().readOnly()) {
             return not(SnapshotReason.RepositoryReadOnly, name, " is read-only: use one that is not read-only");
         }
+        if (Conditions.find(repository, "Ready")
+                .filter(ConnectionReason.ClusterHibernated::isOf)
+                .isPresent()) {
+            return new RepositoryState(
+                    false,
+                    ConnectionReason.ClusterHibernated,
+                    "ElasticCluster " + repository.getSpec().clusterName()
+                            + " is hibernated, so no run starts. If one is due meanwhile, it starts when the nodes run again");
+        }
         return RepositoryReadiness.blocker(repository)
                 .map(why -> new RepositoryState(false, SnapshotReason.RepositoryNotReady, why))
                 .orElse(READY);
+    }
+
+    boolean isHibernated() {
+        return reason == ConnectionReason.ClusterHibernated;
     }
 
     private static RepositoryState not(SnapshotReason reason, String name, String message) {

@@ -4,7 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ interface ScheduleObjects {
     boolean mayDrill(SnapshotSchedule schedule);
 
     /** The cluster of a repository in the same namespace. */
-    ClusterResolver.Lookup cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository);
+    LinkState cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository);
 
     void create(SnapshotSchedule schedule, HasMetadata object);
 

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleSpec;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,14 +31,19 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                 ? Timestamps.text(now)
                 : Timestamps.created(view.schedule()).toString();
 
-        RunRule run = RunRule.of(view, runs.following(spec.schedule(), spec.timeZone(), since), parsed.runs(), now);
-        DrillRule drill = DrillRule.of(
-                view,
-                spec.drill() == null
-                        ? drills.followingNothing()
-                        : drills.following(spec.drill().schedule(), spec.timeZone(), since),
-                parsed.drills(),
-                now);
+        RecordedTimes runTimes = runs.following(spec.schedule(), spec.timeZone(), since);
+        RecordedTimes drillTimes = spec.drill() == null
+                ? drills.followingNothing()
+                : drills.following(spec.drill().schedule(), spec.timeZone(), since);
+        boolean isHibernated = view.repositoryState().isHibernated();
+        if (!isHibernated && view.wasHibernated()) {
+            runTimes = runTimes.resumed(parsed.runs(), now);
+            drillTimes = drillTimes.resumed(parsed.drills(), now);
+        }
+        Optional<Cron> runCron = isHibernated ? Optional.empty() : parsed.runs();
+        Optional<Cron> drillCron = isHibernated ? Optional.empty() : parsed.drills();
+        RunRule run = RunRule.of(view, runTimes, runCron, now);
+        DrillRule drill = DrillRule.of(view, drillTimes, drillCron, now);
         Optional<RetentionRule> retention = RetentionRule.of(view, parsed, now);
         Optional<Change> deletion = RetentionRule.begun(view).or(() -> retention.flatMap(RetentionRule::next));
         boolean mayDelete = view.repositoryState().isReady();
@@ -59,14 +65,17 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         if (deletion.isPresent() && !mayDelete) {
             notes.add("retention waits for the repository and deletes nothing until then");
         }
-        Optional<Instant> nextRun = parsed.runs().filter(c -> !spec.suspend()).flatMap(c -> run.times()
+        Optional<Instant> nextRun = runCron.filter(c -> !spec.suspend()).flatMap(c -> run.times()
                 .next(c, now));
-        Optional<Instant> nextDrill = parsed.drills().flatMap(c -> drill.times().next(c, now));
+        Optional<Instant> nextDrill = drillCron.flatMap(c -> drill.times().next(c, now));
         Optional<Instant> drillEnds = TemporaryCluster.unprepared(view)
                 .map(TemporaryCluster.Unprepared::until)
                 .filter(now::isBefore);
+        SnapshotScheduleStatus status = new ScheduleReport(view, parsed, run.times(), drill.times(), now)
+                .status(nextRun, nextDrill, notes, failures);
+        Optional<Instant> stalls = StalledRule.deadline(status.conditions()).filter(now::isBefore);
         Optional<Instant> again = Stream.concat(
-                        Stream.of(nextRun, nextDrill, drillEnds, retention.flatMap(RetentionRule::nextExpiry))
+                        Stream.of(nextRun, nextDrill, drillEnds, stalls, retention.flatMap(RetentionRule::nextExpiry))
                                 .flatMap(Optional::stream),
                         delayed.stream().map(Failure::until))
                 .min(Comparator.naturalOrder());
@@ -75,8 +84,7 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                         .filter(c -> isRecorded)
                         .filter(c -> delayed.stream().noneMatch(f -> f.change().equals(c.name())))
                         .findFirst(),
-                new ScheduleReport(view, parsed, run.times(), drill.times(), now)
-                        .status(nextRun, nextDrill, notes, failures),
+                status,
                 isRecorded ? again : Optional.of(now));
     }
 }

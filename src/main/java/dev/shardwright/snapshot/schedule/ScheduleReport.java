@@ -1,10 +1,12 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.Reason;
+import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.kubernetes.status.DeploymentHealth;
+import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -25,7 +27,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
     /** The clocks of two machines differ by less than this. */
     private static final Duration SKEW = Duration.ofMinutes(10);
 
-    private record State(String status, SnapshotReason reason, String message) {}
+    private record State(String status, Reason reason, String message) {}
 
     /**
      * Creates the status.
@@ -57,9 +59,16 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 text(nextRun),
                 text(nextDrill),
                 (int) view.runs().stream().filter(Run::isGood).count(),
-                DeploymentHealth.withStalled(
-                        condition(READY, ready(nextRun, notes, failures)),
-                        condition("Protected", isProtected(success, failure))));
+                conditions(ready(nextRun, notes, failures), isProtected(success, failure)));
+    }
+
+    private List<Condition> conditions(State ready, State isProtected) {
+        List<Condition> results = List.of(condition(READY, ready), condition("Protected", isProtected));
+        if (ready.reason() == SnapshotReason.RepositoryNotReady && view.isRepositoryBusy()) {
+            StalledRule.Wait wait = new StalledRule.Wait(ready.reason(), ready.message(), Urgency.Never);
+            return StalledRule.with(view.schedule(), now, results, List.of(wait));
+        }
+        return StalledRule.with(view.schedule(), now, results);
     }
 
     private Condition condition(String type, State state) {
@@ -131,7 +140,9 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         }
         Optional<Run> inProgress =
                 view.runs().stream().filter(Run::isInProgress).findFirst();
-        if (inProgress.isPresent() && !view.repositoryState().isReady()) {
+        if (inProgress.isPresent()
+                && !view.repositoryState().isReady()
+                && !view.repositoryState().isHibernated()) {
             return new State(
                     "False",
                     view.repositoryState().reason(),
@@ -155,7 +166,10 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 .map(run -> new State(
                         state.status(),
                         SnapshotReason.RunUnderWay,
-                        run.name() + " is in progress; before it: " + state.message()))
+                        run.name() + " is in progress. "
+                                + (last.isEmpty()
+                                        ? "It is the first run, so there is no snapshot yet that you could restore"
+                                        : "The run before it was " + state.message())))
                 .orElse(state);
     }
 

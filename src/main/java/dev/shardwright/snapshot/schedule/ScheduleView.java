@@ -1,11 +1,16 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.Urgencies;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Collection;
@@ -91,6 +96,21 @@ record ScheduleView(
 
     RepositoryState repositoryState() {
         return RepositoryState.of(repositoryName(), repository());
+    }
+
+    /** Whether the repository waits for something that ends by itself, such as the restart of a large cluster. */
+    boolean isRepositoryBusy() {
+        Optional<Condition> ready = repository().flatMap(found -> Conditions.find(found, "Ready"));
+        return ready.isPresent()
+                && !ready.get().getStatus().equals("True")
+                && Urgencies.of(repository().orElseThrow(), ready.get()) == Urgency.Never;
+    }
+
+    /** Whether the stored status says that the cluster is hibernated. */
+    boolean wasHibernated() {
+        return Conditions.find(schedule, ScheduleReport.READY)
+                .filter(ConnectionReason.ClusterHibernated::isOf)
+                .isPresent();
     }
 
     /** The ElasticCluster of the repository, if it has one and it exists. */

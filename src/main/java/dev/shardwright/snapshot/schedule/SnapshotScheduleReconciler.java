@@ -48,7 +48,7 @@ public final class SnapshotScheduleReconciler
     @Override
     public List<EventSource<?, SnapshotSchedule>> prepareEventSources(EventSourceContext<SnapshotSchedule> context) {
         RelatedResources caches = new RelatedResources(context);
-        references = new KubernetesObjects(client, clock, directory, caches, signal::changed);
+        references = new KubernetesObjects(client, clock, link, caches);
         List<EventSource<?, SnapshotSchedule>> sources = new ArrayList<>(caches.sources());
         sources.add(signal);
         return sources;

@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.steps;
 
-import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -57,7 +57,7 @@ public record Marks(TargetCluster cluster) {
             case Reply.Answer<Outcome<T>>(Outcome.Accepted<T>(var value)) -> Reply.answer(value);
             case Reply.Answer<Outcome<T>>(Outcome.Refused<T>(var why)) -> {
                 if (!why.isPermanent()) {
-                    throw new WaitingException(SnapshotReason.Refused, ErrorText.of(why));
+                    throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
                 }
                 yield Reply.answer(without);
             }

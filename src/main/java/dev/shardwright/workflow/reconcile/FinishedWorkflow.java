@@ -4,6 +4,8 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
+import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
@@ -35,7 +37,7 @@ public record FinishedWorkflow<R extends CustomResource<?, S>, S extends HasCond
     /** Whether there is no such work. */
     public static boolean isDone(CustomResource<?, ? extends HasConditions> resource, Long observedGeneration) {
         return Objects.equals(observedGeneration, resource.getMetadata().getGeneration())
-                && ResultConditions.isComplete(resource)
+                && StalledRule.reportsItsFailure(resource)
                 && Origin.recorded(resource).isPresent()
                 && !Labels.isTrue(resource, Origin.MARK_PENDING);
     }
@@ -48,7 +50,7 @@ public record FinishedWorkflow<R extends CustomResource<?, S>, S extends HasCond
                         .withObservedGeneration(resource.getMetadata().getGeneration())
                         .build())
                 .toList();
-        work.write(status.apply(ResultConditions.with(resource, work.now(), current)));
+        work.write(status.apply(StalledRule.with(resource, work.now(), current)));
         if (Origin.recorded(resource).isEmpty()) {
             Map<String, String> annotations = new HashMap<>(Origin.annotation(resource));
             if (mark.isPresent()) {

@@ -3,6 +3,7 @@ package dev.shardwright.workflow.reconcile;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.kubernetes.reconcile.ChangeSignal;
@@ -39,6 +40,7 @@ public abstract class WorkflowReconciler<
     @SuppressWarnings("this-escape") // called only after the start of the controller
     protected final ChangeSignal<R> signal = new ChangeSignal<>(this::forget);
 
+    protected final ClusterLink link;
     protected final TargetClusters clusters;
     /** Set by {@link #prepareEventSources}. */
     protected T references;
@@ -46,13 +48,13 @@ public abstract class WorkflowReconciler<
     private final Workflows<R, S> workflows;
     private final EventWriter events;
 
-    /** Objects that resources refer to. Some of them are watched for each resource. */
+    /** Objects that resources refer to, besides their cluster. Some of them are watched for each resource. */
     public interface RelatedObjects extends AutoCloseable {
         /** Stops watching the objects of a resource. */
-        void forget(ResourceID resource);
+        default void forget(ResourceID resource) {}
 
         @Override
-        void close();
+        default void close() {}
     }
 
     /**
@@ -76,7 +78,8 @@ public abstract class WorkflowReconciler<
         this.clock = clock;
         this.directory = directory;
         this.workflows = new Workflows<>(client, clock, fresh, statusType, result, signal::changed);
-        this.clusters = new TargetClusters(connections::to);
+        this.link = new ClusterLink(client, clock, directory, signal::changed);
+        this.clusters = connections.clusters();
         this.events = new EventWriter(client);
     }
 
@@ -84,6 +87,7 @@ public abstract class WorkflowReconciler<
     protected final UpdateControl<R> reconcile(
             R resource, Context<R> context, boolean isFinished, Function<WorkflowRun<R, S>, Workflow<S>> workflow) {
         if (isFinished) {
+            link.forget(ResourceID.fromResource(resource));
             references.forget(ResourceID.fromResource(resource));
         }
         return workflows.reconcile(resource, context, isFinished, workflow);
@@ -107,6 +111,7 @@ public abstract class WorkflowReconciler<
     /** Removes the data of a resource that was deleted. */
     protected void forget(ResourceID id) {
         workflows.forget(id);
+        link.forget(id);
         references.forget(id);
     }
 
@@ -114,6 +119,7 @@ public abstract class WorkflowReconciler<
     @PreDestroy
     public void close() {
         workflows.close();
+        link.close();
         if (references != null) {
             references.close();
         }

@@ -3,7 +3,6 @@ package dev.shardwright.workflow.reconcile;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.errors.Unreadable;
-import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.ErrorReporter;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
@@ -12,7 +11,6 @@ import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowResource;
 import dev.shardwright.workflow.WorkflowRun;
 import dev.shardwright.workflow.WorkflowRunner;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -107,21 +105,6 @@ public final class Workflows<R extends CustomResource<?, S>, S extends HasCondit
         runner.close();
     }
 
-    /** Writes an event for each condition that has changed. */
-    private void writeEvents(R resource, S status) {
-        for (Condition condition : status.conditions()) {
-            boolean same = Conditions.find(resource, condition.getType())
-                    .filter(before -> before.getStatus().equals(condition.getStatus())
-                            && before.getReason().equals(condition.getReason()))
-                    .isPresent();
-            if (!same && !ResultConditions.isDerived(condition)) {
-                EventWriter.Type type =
-                        condition.getStatus().equals("False") ? EventWriter.Type.Warning : EventWriter.Type.Normal;
-                events.write(resource, type, condition::getReason, condition.getMessage(), clock.instant());
-            }
-        }
-    }
-
     /** The resource in the cache of the controller. */
     private final class Stored implements WorkflowResource<R, S> {
         private final ResourceID id;
@@ -161,7 +144,7 @@ public final class Workflows<R extends CustomResource<?, S>, S extends HasCondit
         public R write(R resource, S status) {
             source();
             R written = statuses.write(resource, status, context);
-            writeEvents(resource, status);
+            events.writeChanges(resource, status.conditions(), clock.instant());
             return written;
         }
 

@@ -2,6 +2,7 @@ package dev.shardwright.kibana.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.KibanaReason;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,7 +84,7 @@ class KeysRuleTest {
                 shared);
     }
 
-    private static KibanaReason reason(KeysRule rule) {
+    private static Reason reason(KeysRule rule) {
         return ((KeysRule.Stop) rule).why().reason();
     }
 

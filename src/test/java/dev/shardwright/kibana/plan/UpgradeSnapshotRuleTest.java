@@ -2,6 +2,7 @@ package dev.shardwright.kibana.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -52,7 +53,7 @@ class UpgradeSnapshotRuleTest {
         return UpgradeSnapshotRule.decide("s", taken, List.of(repositories));
     }
 
-    private static KibanaReason reason(UpgradeSnapshotRule rule) {
+    private static Reason reason(UpgradeSnapshotRule rule) {
         return ((UpgradeSnapshotRule.Hold) rule).why().reason();
     }
 

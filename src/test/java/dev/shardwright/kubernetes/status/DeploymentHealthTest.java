@@ -12,24 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeploymentHealthTest {
     @ParameterizedTest
     @CsvSource({
-        "True, Verified, Ready=True Protected=False",
-        "Unknown, Verifying, Ready=Unknown Protected=False",
-        "False, ClusterNotFormed, Ready=False Protected=False",
-        "False, WrongKey, Ready=False Protected=False Stalled=True"
-    })
-    void stalledOnlyIfAUserMustAct(String status, String reason, String expected) {
-        List<Condition> all = DeploymentHealth.withStalled(
-                condition("Ready=" + status, reason), condition("Protected=False", "NoRunYet"));
-
-        assertThat(text(all)).isEqualTo(expected);
-        assertThat(all).filteredOn(c -> !c.getType().equals("Protected")).allSatisfy(c -> assertThat(c)
-                .usingRecursiveComparison()
-                .ignoringFields("type", "status")
-                .isEqualTo(all.getFirst()));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
         "Ready=False Reconciling=True Stalled=True Overridden=True, Ready=False Stalled=True Reconciling=True Overridden=True",
         "Stalled=True Reconciling=True, Stalled=True Reconciling=True",
         "Reconciling=True Stalled=False, Reconciling=True Stalled=False",

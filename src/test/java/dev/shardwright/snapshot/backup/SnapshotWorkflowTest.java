@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
@@ -423,7 +423,7 @@ class SnapshotWorkflowTest {
             case "read-only" -> world.repository = Optional.of(SnapshotWorld.repository(true, "True"));
             case "not ready" -> world.repository = Optional.of(SnapshotWorld.repository(false, "Unknown"));
             case "site" ->
-                world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "no Secret");
+                world.clusterLookup = new LinkState.Unusable(SnapshotReason.SecretMissing, "no Secret");
             default -> world.changing = Optional.of("es-1 is restarted");
         }
     }
@@ -555,7 +555,7 @@ class SnapshotWorkflowTest {
         assertThat(world.events)
                 .containsExactly(
                         "LeftBehind snapshot " + SnapshotWorld.NAME + " may still be in repository repo: no answer");
-        world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "no Secret");
+        world.clusterLookup = new LinkState.Unusable(SnapshotReason.SecretMissing, "no Secret");
         assertThat(world.delete()).isTrue();
         assertThat(world.instant())
                 .as("a cluster that is gone is not waited for")

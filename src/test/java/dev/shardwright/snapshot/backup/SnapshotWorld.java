@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.backup;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.fakes.FakeConfigMaps;
@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /** A Snapshot and its cluster, in virtual time. */
 class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implements SnapshotReferences {
-    static final ClusterResolver.Lookup FOUND = SimulatedRepository.FOUND;
+    static final LinkState FOUND = SimulatedRepository.FOUND;
     static final Instant NOON = VirtualClock.START;
     static final String UID = "0f3a9c1e-1111-2222-3333-444444444444";
     static final String NAME = "nightly-0f3a9c1e";
@@ -34,7 +34,7 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     final FakeConfigMaps kubernetes = new FakeConfigMaps(operator);
     final List<String> events = new ArrayList<>();
     Optional<SnapshotRepository> repository = Optional.of(repository(false, "True"));
-    ClusterResolver.Lookup clusterLookup = FOUND;
+    LinkState clusterLookup = FOUND;
     Optional<String> changing = Optional.empty();
 
     /** @param spec lines of YAML */
@@ -100,18 +100,8 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(Snapshot snapshot) {
+    public LinkState cluster(Snapshot snapshot) {
         return clusterLookup;
-    }
-
-    @Override
-    public boolean mayNotKnowCluster(Snapshot snapshot) {
-        return false;
-    }
-
-    @Override
-    public boolean isClusterUnseen(Snapshot snapshot) {
-        return false;
     }
 
     @Override

@@ -3,9 +3,11 @@ package dev.shardwright.snapshot.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Cutover.AliasSwitch;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -121,7 +123,7 @@ class MigrationClustersTest {
     private final MigrationClusters clusters =
             new MigrationClusters(cluster(Migrations.SOURCE), cluster(Migrations.TARGET));
 
-    private TargetCluster cluster(ClusterResolver.Lookup found) {
+    private TargetCluster cluster(LinkState found) {
         return new TargetClusters(endpoint -> fake).at(() -> found, () -> {});
     }
 
@@ -138,14 +140,14 @@ class MigrationClustersTest {
         assertThat(fake.done).containsExactly("opens odd");
     }
 
-    private static void assertWaits(SnapshotReason reason, ThrowingCallable request) {
+    private static void assertWaits(Reason reason, ThrowingCallable request) {
         assertThatExceptionOfType(WaitingException.class).isThrownBy(request).satisfies(e -> assertThat(e.reason())
                 .isEqualTo(reason));
     }
 
     private static void assertFails(ThrowingCallable request) {
         assertThatExceptionOfType(FailedException.class).isThrownBy(request).satisfies(e -> assertThat(e.reason())
-                .isEqualTo(SnapshotReason.Refused));
+                .isEqualTo(ConnectionReason.Refused));
     }
 
     @Test
@@ -179,13 +181,13 @@ class MigrationClustersTest {
     @Test
     void theWorkflowWaitsIfOneOfTheRequestsFails() {
         fake.silent.add("indices");
-        assertWaits(SnapshotReason.UnexpectedAnswer, () -> clusters.sourceIndices(ALL));
-        assertWaits(SnapshotReason.UnexpectedAnswer, () -> clusters.findChange(ALL, COUNTED));
-        assertWaits(SnapshotReason.UnexpectedAnswer, () -> clusters.findOnTarget(List.of("a")));
+        assertWaits(ConnectionReason.UnexpectedAnswer, () -> clusters.sourceIndices(ALL));
+        assertWaits(ConnectionReason.UnexpectedAnswer, () -> clusters.findChange(ALL, COUNTED));
+        assertWaits(ConnectionReason.UnexpectedAnswer, () -> clusters.findOnTarget(List.of("a")));
         fake.silent.clear();
         fake.silent.add("streams");
-        assertWaits(SnapshotReason.Overloaded, () -> clusters.sourceIndices(ALL));
-        assertWaits(SnapshotReason.Overloaded, () -> clusters.findChange(ALL, COUNTED));
+        assertWaits(ConnectionReason.Overloaded, () -> clusters.sourceIndices(ALL));
+        assertWaits(ConnectionReason.Overloaded, () -> clusters.findChange(ALL, COUNTED));
     }
 
     @Test
@@ -193,11 +195,11 @@ class MigrationClustersTest {
         clusters.blockWrites("a");
         assertThat(fake.done).containsExactly("blocks a");
         fake.silent.add("b");
-        assertWaits(SnapshotReason.Unreachable, () -> clusters.blockWrites("b"));
+        assertWaits(ConnectionReason.Unreachable, () -> clusters.blockWrites("b"));
         fake.refusing.put("c", "no_such_request");
         assertFails(() -> clusters.blockWrites("c"));
         fake.refusing.put("c", "process_cluster_event_timeout_exception");
-        assertWaits(SnapshotReason.Refused, () -> clusters.blockWrites("c"));
+        assertWaits(ConnectionReason.Refused, () -> clusters.blockWrites("c"));
         fake.refusing.put("c", "index_not_found_exception");
         clusters.blockWrites("c");
     }
@@ -210,11 +212,11 @@ class MigrationClustersTest {
         }
         fake.settings.put("open", Map.of());
         fake.silent.add("a");
-        assertWaits(SnapshotReason.Unreachable, () -> clusters.allowWrites(blocked));
+        assertWaits(ConnectionReason.Unreachable, () -> clusters.allowWrites(blocked));
         assertThat(fake.done).containsExactly("opens b", "opens c");
         fake.silent.clear();
         fake.refusing.put("b", "cluster_block_exception");
-        assertWaits(SnapshotReason.Refused, () -> clusters.allowWrites(blocked));
+        assertWaits(ConnectionReason.Refused, () -> clusters.allowWrites(blocked));
         fake.refusing.put("b", "index_not_found_exception");
         clusters.allowWrites(blocked);
         assertThat(fake.done).endsWith("opens a", "opens c");
@@ -222,7 +224,7 @@ class MigrationClustersTest {
         fake.done.clear();
         fake.settings.put("d", Map.of("index.blocks.write", "true"));
         fake.silent.addAll(List.of("a", "b", "c"));
-        assertWaits(SnapshotReason.Unreachable, () -> clusters.allowWrites(List.of("a", "b", "c", "d")));
+        assertWaits(ConnectionReason.Unreachable, () -> clusters.allowWrites(List.of("a", "b", "c", "d")));
         assertThat(fake.done)
                 .as("a cluster that does not answer gets no further requests")
                 .isEmpty();
@@ -235,7 +237,7 @@ class MigrationClustersTest {
         blocked.forEach(index -> fake.settings.put(index, Map.of("index.blocks.write", "true")));
         fake.silent.addAll(List.of("a", "b", "c"));
         fake.problem = FailureKind.BUSY;
-        assertWaits(SnapshotReason.Overloaded, () -> clusters.allowWrites(blocked));
+        assertWaits(ConnectionReason.Overloaded, () -> clusters.allowWrites(blocked));
         assertThat(fake.done).containsExactly("opens d");
     }
 
@@ -264,7 +266,7 @@ class MigrationClustersTest {
         assertThat(changed(f -> f.refusing.put("b", "index_closed_exception")))
                 .as("the request is refused")
                 .contains("b");
-        assertWaits(SnapshotReason.Unreachable, () -> changed(f -> f.silent.add("b")));
+        assertWaits(ConnectionReason.Unreachable, () -> changed(f -> f.silent.add("b")));
     }
 
     /** With thousands of indices, the check takes minutes. The application can create an index at any time. */
@@ -305,8 +307,8 @@ class MigrationClustersTest {
         fake.refusing.put("aliases", "index_not_found_exception");
         assertFails(() -> clusters.createAliases(aliases, () -> {}));
         fake.silent.add("aliases");
-        assertWaits(SnapshotReason.Overloaded, () -> clusters.removeAliases(aliases));
-        assertWaits(SnapshotReason.Unreachable, () -> clusters.createAliases(aliases, () -> {}));
+        assertWaits(ConnectionReason.Overloaded, () -> clusters.removeAliases(aliases));
+        assertWaits(ConnectionReason.Unreachable, () -> clusters.createAliases(aliases, () -> {}));
     }
 
     /** The request may have waited in the queue behind other requests. */

@@ -1,13 +1,13 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -173,18 +173,13 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(Migration migration, MigrationSide side) {
+    public LinkState cluster(Migration migration, MigrationSide side) {
         if (side.external().url().contains("new")) {
             return Migrations.TARGET;
         }
         return sourceKnown
                 ? Migrations.SOURCE
-                : new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "there is no Secret");
-    }
-
-    @Override
-    public boolean mayNotKnowClusters(Migration migration) {
-        return false;
+                : new LinkState.Unusable(ConnectionReason.SecretMissing, "there is no Secret");
     }
 
     @Override
@@ -201,7 +196,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
     public void keepSecrets(Migration migration) {
         secretKept = operator.kubernetes(() -> {
             if (!secretKept && (!sourceKnown || secretDeleted)) {
-                throw new WaitingException(SnapshotReason.SecretMissing, "there is no Secret");
+                throw new WaitingException(ConnectionReason.SecretMissing, "there is no Secret");
             }
             return true;
         });

@@ -7,7 +7,7 @@ import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationSpec.MigrationRepository;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.elasticsearch.target.Target;
@@ -17,8 +17,8 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 
 /** Creates Migrations between two external clusters. */
 final class Migrations {
-    static final ClusterResolver.Lookup SOURCE = new ClusterResolver.Lookup.Found(endpoint("http://old.example.org"));
-    static final ClusterResolver.Lookup TARGET = new ClusterResolver.Lookup.Found(endpoint("http://new.example.org"));
+    static final LinkState SOURCE = new LinkState.Usable(endpoint("http://old.example.org"));
+    static final LinkState TARGET = new LinkState.Usable(endpoint("http://new.example.org"));
 
     private Migrations() {}
 

@@ -4,10 +4,10 @@ import static dev.shardwright.snapshot.repository.Repositories.bucket;
 import static dev.shardwright.snapshot.repository.Repositories.repo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.S3Credentials;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.cluster.IdentitySupport;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
@@ -488,7 +488,7 @@ class RepositoryWorkflowTest {
                 world.spec(repo("r")
                         .s3(bucket(null, null, null, new S3Credentials(S3Credentials.Type.Static, "k", null))));
             case "site" ->
-                world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterNotFormed, "not yet");
+                world.clusterLookup = new LinkState.Unusable(ConnectionReason.ClusterNotFormed, "not yet");
             default -> {
                 world.spec(repo("r").s3(bucket(null, null, null, null)));
                 world.others.add(
@@ -518,7 +518,7 @@ class RepositoryWorkflowTest {
         world.silent = silent;
         if (silent.isEmpty()) {
             world.clusterLookup =
-                    new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "it does not exist");
+                    new LinkState.Unusable(ConnectionReason.ClusterMissing, "it does not exist");
         }
         assertThat(world.delete()).isTrue();
         assertThat(world.instant()).isEqualTo(Repositories.NOON.plusSeconds(seconds));

@@ -4,7 +4,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.target.Authentication;
@@ -28,7 +28,7 @@ import java.util.Set;
 /** A SnapshotRepository in virtual time, and what it refers to. */
 public class SimulatedRepository extends SimulatedResource<SnapshotRepository, SnapshotRepositoryStatus>
         implements RepositoryReferences {
-    public static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
+    public static final LinkState FOUND = new LinkState.Usable(new ClusterEndpoint(
             "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 
     public final FakeElasticsearch cluster;
@@ -44,7 +44,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     Optional<String> uuid = Optional.of(FakeElasticsearch.UUID);
     final List<SnapshotRepository> others = new ArrayList<>();
     final List<String> events = new ArrayList<>();
-    ClusterResolver.Lookup clusterLookup = FOUND;
+    LinkState clusterLookup = FOUND;
 
     private RepositoryWorkflow.Memory memory = new RepositoryWorkflow.Memory();
     private boolean isReconciling;
@@ -95,18 +95,8 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(SnapshotRepository repository) {
+    public LinkState cluster(SnapshotRepository repository) {
         return clusterLookup;
-    }
-
-    @Override
-    public boolean mayNotKnowCluster(SnapshotRepository repository) {
-        return false;
-    }
-
-    @Override
-    public boolean isClusterUnseen(SnapshotRepository repository) {
-        return false;
     }
 
     @Override

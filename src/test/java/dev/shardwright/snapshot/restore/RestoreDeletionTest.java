@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ class RestoreDeletionTest {
 
     @Test
     void aMissingSecretIsWaitedFor() {
-        world.clusterLookup = new ClusterResolver.Lookup.Missing(SnapshotReason.SecretMissing, "there is no Secret c");
+        world.clusterLookup = new LinkState.Unusable(SnapshotReason.SecretMissing, "there is no Secret c");
         assertStays("there is no Secret c");
     }
 

@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -39,8 +39,8 @@ final class RestoreStory extends RestoreWorld {
 
     private static final Duration END = Duration.ofMinutes(12);
 
-    private static final ClusterResolver.Lookup NO_CLUSTER =
-            new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is no ElasticCluster es");
+    private static final LinkState NO_CLUSTER =
+            new LinkState.Unusable(ConnectionReason.ClusterMissing, "there is no ElasticCluster es");
 
     private static final String SYSTEM = ".security-7";
 

@@ -2,14 +2,14 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -89,7 +89,7 @@ class RestoreWorkflowTest {
                         "ClusterMissing",
                         "there is none",
                         world -> world.clusterLookup =
-                                new ClusterResolver.Lookup.Missing(SnapshotReason.ClusterMissing, "there is none")),
+                                new LinkState.Unusable(ConnectionReason.ClusterMissing, "there is none")),
                 missing(
                         "RepositoryNotReady",
                         "SnapshotRepository r is not ready: Some: some",

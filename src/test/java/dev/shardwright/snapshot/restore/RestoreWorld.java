@@ -9,7 +9,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.VerificationResult;
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexDetails;
@@ -42,7 +42,7 @@ import java.util.TreeSet;
 
 /** A Restore, its cluster, and what it refers to, in virtual time. One shard is copied after another. */
 class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements RestoreReferences {
-    static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(RestoreResources.ENDPOINT);
+    static final LinkState FOUND = new LinkState.Usable(RestoreResources.ENDPOINT);
     private static final ClusterEndpoint OTHER = new ClusterEndpoint("ns/other", RestoreResources.ENDPOINT.target());
 
     final CheckedCluster cluster;
@@ -54,7 +54,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     Optional<Snapshot> snapshot = Optional.of(RestoreResources.snapshot("True"));
     Optional<SnapshotRepository> repository = Optional.of(RestoreResources.repository("True"));
     Optional<Counts> counts = Optional.empty();
-    ClusterResolver.Lookup clusterLookup = FOUND;
+    LinkState clusterLookup = FOUND;
     boolean isClusterGone;
     List<PodTemplateSpec> pods = List.of();
 
@@ -232,7 +232,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(Restore restore, Place place) {
+    public LinkState cluster(Restore restore, Place place) {
         return clusterLookup;
     }
 
@@ -247,8 +247,8 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     }
 
     @Override
-    public ClusterResolver.Lookup comparedWith(Restore restore) {
-        return new ClusterResolver.Lookup.Found(OTHER);
+    public LinkState comparedWith(Restore restore) {
+        return new LinkState.Usable(OTHER);
     }
 
     @Override

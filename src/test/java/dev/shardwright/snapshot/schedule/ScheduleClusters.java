@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -12,7 +12,7 @@ import dev.shardwright.elasticsearch.target.Trust;
 
 /** The cluster of a schedule in tests. */
 final class ScheduleClusters {
-    static final ClusterResolver.Lookup FOUND = new ClusterResolver.Lookup.Found(new ClusterEndpoint(
+    static final LinkState FOUND = new LinkState.Usable(new ClusterEndpoint(
             "default/es",
             Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
 

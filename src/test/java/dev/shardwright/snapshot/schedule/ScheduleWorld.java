@@ -5,7 +5,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -81,7 +81,7 @@ class ScheduleWorld extends SimulatedResource<SnapshotSchedule, SnapshotSchedule
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
+    public LinkState cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
         return ScheduleClusters.FOUND;
     }
 

@@ -11,7 +11,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
-import dev.shardwright.connection.ClusterResolver;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -352,7 +352,7 @@ final class Story extends ScheduleWorld {
     }
 
     @Override
-    public ClusterResolver.Lookup cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
+    public LinkState cluster(SnapshotSchedule schedule, Optional<SnapshotRepository> repository) {
         assertThat(repository.orElseThrow().getSpec().clusterRef().name()).isEqualTo("es");
         assertThat(Timestamps.parse(scene.written().nextRun()).filter(next -> !now.isBefore(next)))
                 .as("requests delay no run, seed %s", seed)

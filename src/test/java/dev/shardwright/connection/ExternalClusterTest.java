@@ -2,12 +2,9 @@ package dev.shardwright.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.External.Flavor;
-import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.connection.ClusterResolver.Lookup;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.elasticsearch.target.AwsAuthentication.Keys;
@@ -15,6 +12,7 @@ import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -25,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ClusterResolverTest {
+class ExternalClusterTest {
     private static final String URL = "https://search.example.org/logs";
     private static final String ROLE = "arn:aws:iam::111122223333:role/migration";
     private static final String ADDRESS = "url=https://search.example.org";
@@ -47,14 +45,14 @@ class ClusterResolverTest {
         return Map.of(name, Optional.of(secret.build()));
     }
 
-    private static Target found(Lookup lookup) {
-        assertThat(lookup).isInstanceOf(Lookup.Found.class);
-        return ((Lookup.Found) lookup).endpoint().target();
+    private static Target found(LinkState lookup) {
+        assertThat(lookup).isInstanceOf(LinkState.Usable.class);
+        return ((LinkState.Usable) lookup).endpoint().target();
     }
 
     @Test
     void anExternalClusterUsesItsUrlAndPublicAuthorities() {
-        Target target = found(ClusterResolver.find(external(null, null), Map.of()));
+        Target target = found(ExternalCluster.find(external(null, null), Map.of()));
         assertThat(target.prefix()).isEqualTo("/logs");
         assertThat(target.authentication()).isEqualTo(new Authentication.None());
         assertThat(target.trust()).isEqualTo(new Trust.Public());
@@ -62,13 +60,13 @@ class ClusterResolverTest {
 
     @Test
     void credentialsAndAuthoritiesComeFromSecrets() {
-        assertThat(found(ClusterResolver.find(external("c", null), secret("c", ADDRESS, "username=me", "password=x")))
+        assertThat(found(ExternalCluster.find(external("c", null), secret("c", ADDRESS, "username=me", "password=x")))
                         .authentication())
                 .isEqualTo(new Authentication.Basic("me", "x"));
-        assertThat(found(ClusterResolver.find(external("c", null), secret("c", ADDRESS, "apiKey=abc\n")))
+        assertThat(found(ExternalCluster.find(external("c", null), secret("c", ADDRESS, "apiKey=abc\n")))
                         .authentication())
                 .isEqualTo(new Authentication.ApiKey("abc"));
-        assertThat(found(ClusterResolver.find(external(null, "ca"), secret("ca", "ca.crt=PEM")))
+        assertThat(found(ExternalCluster.find(external(null, "ca"), secret("ca", "ca.crt=PEM")))
                         .trust())
                 .isEqualTo(new Trust.Given(List.of("PEM"), Optional.empty()));
     }
@@ -82,9 +80,9 @@ class ClusterResolverTest {
                 "c    | username=me  | needs the keys username and password, or the key apiKey",
             })
     void aMissingSecretOrKeyIsReportedWithTheFix(String name, String entry, String message) {
-        assertThat(ClusterResolver.find(external("c", null), secret(name, ADDRESS, entry)))
-                .isInstanceOfSatisfying(Lookup.Missing.class, missing -> {
-                    assertThat(missing.reason()).isEqualTo(SnapshotReason.SecretMissing);
+        assertThat(ExternalCluster.find(external("c", null), secret(name, ADDRESS, entry)))
+                .isInstanceOfSatisfying(LinkState.Unusable.class, missing -> {
+                    assertThat(missing.reason()).isEqualTo(ConnectionReason.SecretMissing);
                     assertThat(missing.message()).contains(message).doesNotContain("=x");
                 });
     }
@@ -92,7 +90,7 @@ class ClusterResolverTest {
     @Test
     @DisplayName("credentials: AWS keys are read from a Secret, without trailing whitespace")
     void awsKeys() {
-        assertThat(found(ClusterResolver.find(
+        assertThat(found(ExternalCluster.find(
                                 external("c", null),
                                 secret(
                                         "c",
@@ -103,7 +101,7 @@ class ClusterResolverTest {
                         .authentication())
                 .isEqualTo(new AwsAuthentication(
                         Optional.of(new Keys("AKIA", "s", Optional.empty())), Optional.empty(), "eu-west-1", "es"));
-        assertThat(found(ClusterResolver.find(
+        assertThat(found(ExternalCluster.find(
                                 external("c", null),
                                 secret(
                                         "c",
@@ -135,8 +133,8 @@ class ClusterResolverTest {
             })
     void wrongAwsKeys(String entries, String message) {
         String[] all = (ADDRESS + ";" + entries).split(";");
-        assertThat(ClusterResolver.find(external("c", null), secret("c", all)))
-                .isInstanceOfSatisfying(Lookup.Missing.class, missing -> assertThat(missing.message())
+        assertThat(ExternalCluster.find(external("c", null), secret("c", all)))
+                .isInstanceOfSatisfying(LinkState.Unusable.class, missing -> assertThat(missing.message())
                         .contains(message)
                         .doesNotContain("yz"));
     }
@@ -148,60 +146,51 @@ class ClusterResolverTest {
         OperatorIdentityRule rule = OperatorIdentityRule.of("ns https://search.example.org/ " + ROLE
                 + "\n\nother https://search.example.org\nns not-a-url\nns https://second.example.org\n");
         Map<String, Optional<Secret>> withRole = secret("c", ADDRESS, "region=eu-west-1", "roleArn=" + ROLE);
-        assertThat(found(ClusterResolver.find(external("c", null), withRole, rule))
+        assertThat(found(ExternalCluster.find(external("c", null), withRole, rule))
                         .authentication())
                 .isEqualTo(new AwsAuthentication(Optional.empty(), Optional.of(ROLE), "eu-west-1", "es"));
         for (Map<String, Optional<Secret>> refused : List.of(
                 secret("c", ADDRESS, "region=eu-west-1"),
                 secret("c", ADDRESS, "region=eu-west-1", "roleArn=" + ROLE + "-other"))) {
-            assertThat(ClusterResolver.find(external("c", null), refused, rule))
-                    .isInstanceOfSatisfying(Lookup.Missing.class, missing -> {
-                        assertThat(missing.reason()).isEqualTo(SnapshotReason.CredentialsRefused);
+            assertThat(ExternalCluster.find(external("c", null), refused, rule))
+                    .isInstanceOfSatisfying(LinkState.Unusable.class, missing -> {
+                        assertThat(missing.reason()).isEqualTo(ConnectionReason.CredentialsRefused);
                         assertThat(missing.message())
                                 .contains("\"ns https://search.example.org:443")
                                 .contains("AWS_IDENTITY_USES");
                     });
         }
-        assertThat(ClusterResolver.find(external("c", null), withRole))
+        assertThat(ExternalCluster.find(external("c", null), withRole))
                 .as("by default")
-                .isInstanceOf(Lookup.Missing.class);
-        assertThat(ClusterResolver.find(
+                .isInstanceOf(LinkState.Unusable.class);
+        assertThat(ExternalCluster.find(
                         external("c", null), secret("c", "url=https://second.example.org", "region=eu-west-1"), rule))
                 .as("the Secret must name the address, too")
-                .isInstanceOf(Lookup.Missing.class);
+                .isInstanceOf(LinkState.Unusable.class);
     }
 
     @Test
     void withCredentialsTheAuthorityMustComeFromTheSameSecret() {
-        assertThat(found(ClusterResolver.find(
+        assertThat(found(ExternalCluster.find(
                                 external("c", null), secret("c", ADDRESS, "username=me", "password=x", "ca.crt=PEM")))
                         .trust())
                 .isEqualTo(new Trust.Given(List.of("PEM"), Optional.empty()));
-        assertThat(found(ClusterResolver.find(external("c", null), secret("c", ADDRESS, "username=me", "password=x")))
+        assertThat(found(ExternalCluster.find(external("c", null), secret("c", ADDRESS, "username=me", "password=x")))
                         .trust())
                 .isEqualTo(new Trust.Public());
-        assertThat(ClusterResolver.find(external("c", "ca"), secret("c", ADDRESS, "username=me", "password=x")))
-                .isInstanceOfSatisfying(Lookup.Missing.class, missing -> assertThat(missing.message())
+        assertThat(ExternalCluster.find(external("c", "ca"), secret("c", ADDRESS, "username=me", "password=x")))
+                .isInstanceOfSatisfying(LinkState.Unusable.class, missing -> assertThat(missing.message())
                         .contains("Add the certificate to Secret c as ca.crt"));
     }
 
     @Test
     void anInvalidUrlOrKeyIsReportedWithoutItsValue() {
-        assertThat(ClusterResolver.find(new External("https://me:secret@host", null, null, null), Map.of()))
-                .isInstanceOfSatisfying(Lookup.Missing.class, missing -> {
-                    assertThat(missing.reason()).isEqualTo(SnapshotReason.InvalidSpec);
+        assertThat(ExternalCluster.find(new External("https://me:secret@host", null, null, null), Map.of()))
+                .isInstanceOfSatisfying(LinkState.Unusable.class, missing -> {
+                    assertThat(missing.reason()).isEqualTo(ConnectionReason.InvalidSpec);
                     assertThat(missing.message()).doesNotContain("secret@");
                 });
-        assertThat(ClusterResolver.find(external("c", null), secret("c", ADDRESS, "apiKey=two words")))
-                .isInstanceOf(Lookup.Missing.class);
-    }
-
-    @Test
-    void anUnknownElasticClusterIsReportedAsMissing() {
-        ClusterDirectory clusters = new ClusterDirectory();
-        ClusterResolver resolver = new ClusterResolver(clusters);
-        assertThat(resolver.find("ns", new ClusterRef("es")))
-                .isInstanceOfSatisfying(Lookup.Missing.class, missing -> assertThat(missing.reason())
-                        .isEqualTo(SnapshotReason.ClusterMissing));
+        assertThat(ExternalCluster.find(external("c", null), secret("c", ADDRESS, "apiKey=two words")))
+                .isInstanceOf(LinkState.Unusable.class);
     }
 }

@@ -1,10 +1,8 @@
 package dev.shardwright.connection;
 
-import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
-import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.elasticsearch.target.BaseUrl;
@@ -21,41 +19,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the cluster of a resource: an ElasticCluster, or an external cluster. */
-public final class ClusterResolver {
+/** Finds the address and the credentials of an external cluster. */
+public final class ExternalCluster {
     private static final String CREDENTIALS = "external.credentialsSecretName";
     private static final String AUTHORITY = "external.caSecretName";
 
-    private final ClusterDirectory clusters;
-
-    /** @param clusters the ElasticClusters that this operator manages */
-    public ClusterResolver(ClusterDirectory clusters) {
-        this.clusters = clusters;
-    }
-
-    /** The result of the search for a cluster. */
-    public sealed interface Lookup {
-        /** The cluster, if requests can be sent to it. */
-        default Optional<ClusterEndpoint> asOptional() {
-            return this instanceof Found(var found) ? Optional.of(found) : Optional.empty();
-        }
-
-        /** Requests can be sent to the cluster. */
-        record Found(ClusterEndpoint endpoint) implements Lookup {}
-
-        /**
-         * No requests can be sent to the cluster now.
-         *
-         * @param reason the reason of the condition
-         * @param message what is missing, and what to do
-         */
-        record Missing(SnapshotReason reason, String message) implements Lookup {
-            /** Whether the spec must be corrected, and not an object that it names. */
-            public boolean isInvalidSpec() {
-                return reason == SnapshotReason.InvalidSpec;
-            }
-        }
-    }
+    private ExternalCluster() {}
 
     /** The names of the Secrets that are needed for a cluster: none for an ElasticCluster. */
     public static Set<String> secrets(HasCluster resource) {
@@ -66,53 +35,25 @@ public final class ClusterResolver {
     }
 
     /**
-     * Finds the cluster of a resource.
-     *
-     * @param secrets the Secrets that {@link #secrets} names, if they exist
-     */
-    public Lookup find(String namespace, HasCluster resource, Map<String, Optional<Secret>> secrets) {
-        return resource.clusterRef() != null
-                ? find(namespace, resource.clusterRef())
-                : find(resource.external(), secrets);
-    }
-
-    public Lookup find(String namespace, ClusterRef ref) {
-        Optional<ClusterDirectory.Entry> entry = clusters.find(namespace, ref.name());
-        if (entry.isEmpty()) {
-            return new Lookup.Missing(
-                    SnapshotReason.ClusterMissing,
-                    "ElasticCluster " + ref.name()
-                            + " does not exist in this namespace, or the operator has not processed it yet: create"
-                            + " it, or correct clusterRef.name");
-        }
-        if (entry.get().clusterUuid().isEmpty()) {
-            return new Lookup.Missing(
-                    SnapshotReason.ClusterNotFormed, "ElasticCluster " + ref.name() + " has not formed yet");
-        }
-        return new Lookup.Found(
-                new ClusterEndpoint(namespace + "/" + ref.name(), entry.get().target()));
-    }
-
-    /**
      * Finds an external cluster. The result contains its credentials only if {@link CredentialsRule} allows them for
      * this address. Connections get credentials only from this result.
      *
      * @param secrets the Secrets that {@link #secrets} names, if they exist
      */
-    public static Lookup find(External external, Map<String, Optional<Secret>> secrets) {
+    public static LinkState find(External external, Map<String, Optional<Secret>> secrets) {
         return find(external, secrets, OperatorIdentityRule.CONFIGURED);
     }
 
-    static Lookup find(External external, Map<String, Optional<Secret>> secrets, OperatorIdentityRule identity) {
+    static LinkState find(External external, Map<String, Optional<Secret>> secrets, OperatorIdentityRule identity) {
         try {
             BaseUrl url = BaseUrl.of(external.url());
-            return new Lookup.Found(new ClusterEndpoint(
+            return new LinkState.Usable(new ClusterEndpoint(
                     external.url(),
                     Target.outside(url, authentication(external, url, secrets, identity), trust(external, secrets))));
         } catch (MissingException e) {
-            return new Lookup.Missing(e.reason, e.getMessage());
+            return new LinkState.Unusable(e.reason, e.getMessage());
         } catch (IllegalArgumentException e) {
-            return new Lookup.Missing(SnapshotReason.InvalidSpec, "external: " + e.getMessage());
+            return new LinkState.Unusable(ConnectionReason.InvalidSpec, "external: " + e.getMessage());
         }
     }
 
@@ -126,7 +67,7 @@ public final class ClusterResolver {
         Secret secret = secret(CREDENTIALS, name, secrets);
         Optional<String> refusal = CredentialsRule.refusal(secret, url);
         if (refusal.isPresent()) {
-            throw new MissingException(SnapshotReason.CredentialsRefused, CREDENTIALS + ": " + refusal.get());
+            throw new MissingException(ConnectionReason.CredentialsRefused, CREDENTIALS + ": " + refusal.get());
         }
         Authentication authentication = read(name, NamedSecrets.text(secret));
         Optional<String> notAllowed =
@@ -135,7 +76,7 @@ public final class ClusterResolver {
                         : Optional.empty();
         if (notAllowed.isPresent()) {
             throw new MissingException(
-                    SnapshotReason.CredentialsRefused, CREDENTIALS + ": Secret " + name + ": " + notAllowed.get());
+                    ConnectionReason.CredentialsRefused, CREDENTIALS + ": Secret " + name + ": " + notAllowed.get());
         }
         return authentication;
     }
@@ -145,7 +86,7 @@ public final class ClusterResolver {
             return new SecretCredentials(data).read();
         } catch (IllegalArgumentException e) {
             throw new MissingException(
-                    SnapshotReason.SecretMissing, CREDENTIALS + ": Secret " + secret + ": " + e.getMessage());
+                    ConnectionReason.SecretMissing, CREDENTIALS + ": Secret " + secret + ": " + e.getMessage());
         }
     }
 
@@ -158,7 +99,7 @@ public final class ClusterResolver {
         String authority = external.caSecretName();
         if (credentials != null && authority != null && !authority.equals(credentials)) {
             throw new MissingException(
-                    SnapshotReason.InvalidSpec,
+                    ConnectionReason.InvalidSpec,
                     AUTHORITY
                             + ": cannot be used together with credentialsSecretName. Add the certificate to Secret "
                             + credentials + " as ca.crt, and remove caSecretName");
@@ -170,7 +111,7 @@ public final class ClusterResolver {
         String pem = NamedSecrets.text(secret(AUTHORITY, name, secrets)).get("ca.crt");
         if (pem == null && authority != null) {
             throw new MissingException(
-                    SnapshotReason.SecretMissing, AUTHORITY + ": Secret " + name + " lacks the key ca.crt");
+                    ConnectionReason.SecretMissing, AUTHORITY + ": Secret " + name + " lacks the key ca.crt");
         }
         return pem == null ? new Trust.Public() : new Trust.Given(List.of(pem), Optional.empty());
     }
@@ -179,7 +120,7 @@ public final class ClusterResolver {
             throws MissingException {
         return secrets.getOrDefault(name, Optional.empty())
                 .orElseThrow(() -> new MissingException(
-                        SnapshotReason.SecretMissing,
+                        ConnectionReason.SecretMissing,
                         field + ": there is no Secret " + name + " in this namespace: create it"));
     }
 
@@ -187,9 +128,9 @@ public final class ClusterResolver {
     private static final class MissingException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final transient SnapshotReason reason;
+        private final transient ConnectionReason reason;
 
-        MissingException(SnapshotReason reason, String message) {
+        MissingException(ConnectionReason reason, String message) {
             super(message);
             this.reason = reason;
         }

@@ -1,0 +1,83 @@
+package dev.shardwright.api;
+
+import static dev.shardwright.api.Urgency.AtOnce;
+import static dev.shardwright.api.Urgency.Later;
+import static dev.shardwright.api.Urgency.Requested;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Why a resource of any kind cannot use its cluster. {@code make crds} creates the table in docs/reasons.md from them. */
+public enum ConnectionReason implements ExplainedReason {
+    ClusterMissing(
+            Later, "the ElasticCluster does not exist in this namespace", "create it, or correct `spec.clusterRef`"),
+    ClusterNotFormed(Later, "the ElasticCluster has not formed yet", "see the ElasticCluster"),
+    ClusterHibernated(
+            Requested,
+            "the ElasticCluster has `hibernate: true`, so nothing is checked or changed",
+            "no action needed. To continue, set it to false"),
+    InvalidSpec(AtOnce, "a field of `external` is not valid", "correct it: the message says which field"),
+    SecretMissing(
+            Later,
+            "a Secret that `external` names is missing, or its data is not valid",
+            "create or correct it: the message says what is missing"),
+    CredentialsRefused(
+            AtOnce,
+            "the Secret in external.credentialsSecretName does not [name the address](security.md#passwords-of-external-clusters) in external.url, or the operator created it",
+            "if the address is right, add it to the Secret: the message has the command. A Secret without AWS keys needs [a permission](security.md#the-aws-identity-of-the-operator) of the operator's administrator"),
+    Unreachable(Later, "the cluster does not answer", "see the ElasticCluster, or check `external.url` and the network"),
+    CertificateNotTrusted(
+            Later,
+            "the operator does not trust the certificate of the cluster",
+            "for an external cluster, add its certificate authority to the Secret as `ca.crt`"),
+    Unauthorized(
+            Later,
+            "the cluster refuses the user of the operator. On the first resource of a kind, new permissions take up to two minutes to reach the nodes",
+            "for an external cluster, correct the credentials or their permissions. For an Amazon domain, see [its permissions](migrate-from-amazon.md#permissions)"),
+    Overloaded(Later, "the cluster has too many requests", "wait, or add nodes"),
+    NoMaster(Later, "the cluster has no elected master", "see the cluster"),
+    UnexpectedAnswer(Later, "the answer of the cluster is not complete or not valid", "see the message"),
+    Refused(
+            Later,
+            "Elasticsearch refuses a request",
+            "see its reason in the message. If the status is Unknown, the operator tries again");
+
+    private static final Set<ConnectionReason> FAILED_REQUESTS = EnumSet.of(
+            Unreachable, CertificateNotTrusted, Unauthorized, Overloaded, NoMaster, UnexpectedAnswer, Refused);
+
+    private final Urgency urgency;
+    private final String meaning;
+    private final String help;
+
+    ConnectionReason(Urgency urgency, String meaning, String help) {
+        this.urgency = urgency;
+        this.meaning = meaning;
+        this.help = help;
+    }
+
+    /** Whether a request was sent and has failed. A cluster that is not well can cause all of these in turn. */
+    public boolean isFailedRequest() {
+        return FAILED_REQUESTS.contains(this);
+    }
+
+    /** The status of Ready. It is known that a hibernated cluster does no work for a resource. */
+    @Override
+    public String status() {
+        return this == ClusterHibernated ? "False" : "Unknown";
+    }
+
+    @Override
+    public Urgency urgency() {
+        return urgency;
+    }
+
+    @Override
+    public String meaning() {
+        return meaning;
+    }
+
+    @Override
+    public String help() {
+        return help;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.shardwright.api;
+
+/** A reason with its row in docs/reasons.md. */
+public interface ExplainedReason extends Reason {
+    /** The status of the condition that has the result. Another word says where else the reason is used. */
+    String status();
+
+    Urgency urgency();
+
+    /** What it means. */
+    String meaning();
+
+    /** What to do. */
+    String help();
+
+    /** Whether waiting does not help. */
+    default boolean isActionNeeded() {
+        return urgency() == Urgency.AtOnce;
+    }
+}

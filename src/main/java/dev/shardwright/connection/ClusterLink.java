@@ -1,0 +1,120 @@
+package dev.shardwright.connection;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HasCluster;
+import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.kubernetes.secrets.NamedSecrets;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/** Finds the cluster of each resource of one kind, and watches the Secrets that are needed for external clusters. */
+public final class ClusterLink implements AutoCloseable {
+    /** After this time, even an operator with a thousand ElasticClusters has reconciled all of them. */
+    private static final Duration ALL_SEEN = Duration.ofMinutes(2);
+
+    private final KubernetesClient client;
+    private final InstantSource clock;
+    private final ClusterDirectory directory;
+    private final NamedSecrets secrets;
+    /** The time of the first use. The time in which a replica waited for the lease does not count. */
+    private final AtomicReference<Instant> began = new AtomicReference<>();
+
+    /** @param changed called with each resource whose Secrets have changed */
+    public ClusterLink(
+            KubernetesClient client, InstantSource clock, ClusterDirectory directory, Consumer<ResourceID> changed) {
+        this.client = client;
+        this.clock = clock;
+        this.directory = directory;
+        this.secrets = new NamedSecrets(client, changed);
+    }
+
+    /** The state of the cluster that a resource names. A resource with two clusters needs a link for each. */
+    public LinkState state(HasMetadata resource, HasCluster cluster) {
+        Map<String, Optional<Secret>> named =
+                secrets.of(ResourceID.fromResource(resource), ExternalCluster.secrets(cluster));
+        return cluster.clusterRef() == null
+                ? ExternalCluster.find(cluster.external(), named)
+                : state(new ResourceID(
+                        cluster.clusterRef().name(), resource.getMetadata().getNamespace()));
+    }
+
+    /** The state of an ElasticCluster. */
+    public LinkState state(ResourceID cluster) {
+        Instant now = clock.instant();
+        began.compareAndSet(null, now);
+        // The cache can start or stop during the read.
+        boolean wasComplete = directory.isComplete();
+        Optional<ElasticCluster> resource = directory.resource(cluster);
+        if (!wasComplete || !directory.isComplete()) {
+            return new LinkState.NotSeenYet();
+        }
+        return LinkRule.of(
+                cluster,
+                resource,
+                directory.find(cluster.getNamespace().orElseThrow(), cluster.getName()),
+                now.isBefore(began.get().plus(ALL_SEEN)));
+    }
+
+    /** What the operator knows about the nodes of the cluster; empty for an external one. */
+    public Optional<ClusterDirectory.Entry> entry(HasMetadata resource, HasCluster cluster) {
+        return cluster.clusterRef() == null
+                ? Optional.empty()
+                : directory.find(
+                        resource.getMetadata().getNamespace(), cluster.clusterRef().name());
+    }
+
+    /**
+     * Whether the resource can never send a request to the cluster again. A finalizer may be removed because of this, so
+     * the API server is asked and not a cache. An external cluster can be used while its Secrets can exist.
+     */
+    public boolean isDeleted(HasMetadata resource, HasCluster cluster) {
+        String namespace = resource.getMetadata().getNamespace();
+        if (cluster.clusterRef() == null) {
+            return isTerminating(namespace);
+        }
+        return client.resources(ElasticCluster.class)
+                        .inNamespace(namespace)
+                        .withName(cluster.clusterRef().name())
+                        .get()
+                == null;
+    }
+
+    /** Nothing can be created in such a namespace. Reading the namespace itself would need another permission. */
+    private boolean isTerminating(String namespace) {
+        try {
+            client.resource(new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withNamespace(namespace)
+                            .withGenerateName("shardwright-")
+                            .endMetadata()
+                            .build())
+                    .dryRun()
+                    .create();
+            return false;
+        } catch (KubernetesClientException e) {
+            return Rejection.isNamespaceTerminating(e);
+        }
+    }
+
+    /** Stops watching the Secrets of a resource. */
+    public void forget(ResourceID resource) {
+        secrets.forget(resource);
+    }
+
+    @Override
+    public void close() {
+        secrets.close();
+    }
+}
