@@ -119,6 +119,20 @@ spec:
                     - message: "this is not a valid name of a Kubernetes object: use\
                         \ only lower-case letters, digits, - and ."
                       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                url:
+                  description: "The address that the application gets in the key url,\
+                    \ for example https://search.example.org:9200. The certificate\
+                    \ of the cluster must cover its host. The operator never connects\
+                    \ to it. Default: the address of a Service of the cluster that\
+                    \ the certificate covers."
+                  maxLength: 1000
+                  minLength: 1
+                  type: string
+                  x-kubernetes-validations:
+                    - message: "url must be https://host:port or http://host:port,\
+                        \ without user name, query and fragment"
+                      rule: "isURL(self) && self.matches('^https?://[^@?# ]+$') &&\
+                        \ url(self).getHostname() != ''"
               required:
                 - clusterRef
                 - roles

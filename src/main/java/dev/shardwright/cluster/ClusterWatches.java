@@ -25,6 +25,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -154,6 +155,13 @@ final class ClusterWatches implements ReconcileSteps.Background {
         return new Realms.Realm(
                 cluster.getMetadata().getUid(),
                 target,
+                SecretData.text(children.own(Secret.class, cluster, Names.httpCertificates(name)), "tls.crt"),
+                Stream.concat(
+                                result.seen().statefulSets().stream()
+                                        .map(set -> set.getSpec().getTemplate().getMetadata()),
+                                result.seen().pods().stream().map(Pod::getMetadata))
+                        .map(ObjectMeta::getLabels)
+                        .collect(Collectors.toUnmodifiableSet()),
                 result.seen().pods().size() > target.endpoints().size(),
                 SecretData.text(children.own(Secret.class, cluster, Names.fileRealm(name)), "roles.yml")
                         .orElse(""),

@@ -6,6 +6,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -20,6 +21,8 @@ public final class Realms {
      *
      * @param uid the UID of the ElasticCluster
      * @param target the addresses of the nodes that get requests
+     * @param certificate the stored certificate of the HTTP port with its chain; empty if there is none
+     * @param podLabels the labels that its pods have, also while they do not exist
      * @param hasOtherNodes whether there are more nodes, which start or are not ready
      * @param roles the stored roles.yml
      * @param roleStates what Elasticsearch does with its roles; empty for one that was not checked yet
@@ -28,6 +31,8 @@ public final class Realms {
     public record Realm(
             String uid,
             Target target,
+            Optional<String> certificate,
+            Set<Map<String, String>> podLabels,
             boolean hasOtherNodes,
             String roles,
             Map<String, Optional<RoleState>> roleStates,

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /**
  * Asks Elasticsearch in the background whether the roles of a spec work: after they have changed, and then seldom. Only
- * those that do not work are asked for often, so that the warning ends soon.
+ * those that do not work are asked for often, so that the warning ends soon, and those that end with a license.
  */
 final class RoleWatch {
     /** The longest time until nodes have loaded a changed file. */
@@ -97,7 +97,7 @@ final class RoleWatch {
         boolean all = !now.isBefore(allDue);
         List<Role> due = all
                 ? checks.roles()
-                : checks.roles().stream().filter(last::fails).toList();
+                : checks.roles().stream().filter(role -> last.fails(role) || (last.state(role).isPresent() && needsLicense(role))).toList();
         if (due.isEmpty()) {
             return Duration.between(now, allDue);
         }
@@ -142,6 +142,10 @@ final class RoleWatch {
                 .filter(role -> states.containsKey(role.name()))
                 .forEach(role -> answers.put(role.name(), new Answer(role.definition(), states.get(role.name()))));
         return new Reading(answers, complete ? Optional.of(start) : before.complete());
+    }
+
+    private static boolean needsLicense(Role role) {
+        return role.definition().filter(Definition::restricts).isPresent();
     }
 
     private static Duration pause(Duration least, List<Role> roles) {

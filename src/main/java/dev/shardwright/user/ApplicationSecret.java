@@ -1,17 +1,15 @@
 package dev.shardwright.user;
 
 import dev.shardwright.api.user.ElasticUser;
-import dev.shardwright.cluster.ApplicationTrust;
 import dev.shardwright.cluster.security.KeyedDigest;
 import dev.shardwright.cluster.users.Account.Issue;
 import dev.shardwright.elasticsearch.target.Authentication;
-import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.secrets.SecretData;
+import dev.shardwright.user.ConnectionCheck.Connection;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Map;
@@ -50,17 +48,16 @@ record ApplicationSecret(ElasticUser user, String sealKey) {
     }
 
     /** The desired Secret. Other keys of the stored one stay. */
-    Secret with(Issued issued, Target target, Optional<Secret> stored) {
-        Map<String, String> texts = new TreeMap<>(Map.of(URL, url(target)));
+    Secret with(Issued issued, Connection connection, Optional<Secret> stored) {
+        Map<String, String> texts = new TreeMap<>(Map.of(URL, connection.url()));
         issued.password()
                 .ifPresent(login -> texts.putAll(Map.of(USERNAME, login.username(), PASSWORD, login.password())));
         if (issued.login() instanceof Authentication.ApiKey(String encoded)) {
             texts.put(API_KEY, encoded);
         }
-        if (target.tls()) {
-            texts.put(AUTHORITIES, String.join("", ApplicationTrust.authorities(target)));
-        }
-        target.clientCertificate()
+        connection.authorities().ifPresent(pem -> texts.put(AUTHORITIES, pem));
+        connection
+                .client()
                 .ifPresent(client -> texts.putAll(
                         Map.of(CERTIFICATE, client.certificatePem(), PRIVATE_KEY, client.privateKeyPem())));
         Secret secret = SecretData.of(user, user.secretName(), texts);
@@ -75,12 +72,6 @@ record ApplicationSecret(ElasticUser user, String sealKey) {
                 .addToAnnotations(Labels.SEAL, seal(issued))
                 .build());
         return secret;
-    }
-
-    private String url(Target target) {
-        return (target.tls() ? "https://" : "http://")
-                + Names.httpService(user.getSpec().clusterRef().name()) + "." + user.clusterNamespace() + ".svc:"
-                + Names.HTTP_PORT;
     }
 
     /** It does not depend on UIDs, so it is still valid after a restore. */

@@ -4,6 +4,7 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.cluster.ApplicationTrust;
 import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.cluster.users.AccessRule;
@@ -54,7 +55,7 @@ final class ClusterUsers implements AutoCloseable {
     private final Surroundings around;
     private final SecretLookup secrets;
     private final Reports reports;
-    
+    private final ConnectionCheck connections;
 
     private String uid = "";
     private AccountStore store;
@@ -84,7 +85,8 @@ final class ClusterUsers implements AutoCloseable {
         this.around = around;
         this.secrets = new SecretLookup(around.objects());
         this.reports = new Reports(around.objects(), around.clock());
-        
+        this.connections =
+                new ConnectionCheck(around.objects(), cluster.getNamespace().orElseThrow(), new CertificateChecks());
     }
 
     /** Returns the time until the next round; empty if only an event can make one necessary. */
@@ -203,8 +205,8 @@ final class ClusterUsers implements AutoCloseable {
                             .toList(),
                     now());
             nodes.begin(realm.get().target().endpoints());
-            Delivery.Means means =
-                    new Delivery.Means(cluster, realm.get(), connection, nodes, roles, secrets, accounts.sealKey());
+            Delivery.Means means = new Delivery.Means(
+                    cluster, realm.get(), connection, nodes, roles, secrets, connections, accounts.sealKey());
             List<Result> results = deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
             if (unsaved.isEmpty()) {
                 update(trust(results));

@@ -5,18 +5,17 @@ import dev.shardwright.api.user.CredentialType;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.cluster.Realms.Realm;
-import dev.shardwright.cluster.resources.PkiRealm;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyMark;
 import dev.shardwright.elasticsearch.target.Authentication;
-import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.user.ConnectionCheck.Connection;
 import dev.shardwright.user.NodeLogins.Answer;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -48,6 +47,7 @@ final class Delivery {
             NodeLogins nodes,
             RoleCatalog roles,
             SecretLookup secrets,
+            ConnectionCheck connections,
             String sealKey) {}
 
     Delivery(Means means, ElasticUser user, Account account, Instant now) {
@@ -64,27 +64,43 @@ final class Delivery {
         if (stored.isPresent() && !secret.isOurs(stored.get())) {
             return UserReport.notReady(taken(stored.get()));
         }
+        Connection connection = means.connections().of(user, means.cluster(), means.realm(), now);
         Optional<Issued> current = current(stored);
         Optional<Issued> wanted = (user.getSpec().credential() == CredentialType.Password
                         ? nextPassword()
                         : nextKey(current))
                 .or(() -> current);
-        wanted.map(issued -> secret.with(issued, target(), stored))
+        wanted.map(issued -> secret.with(issued, connection, stored))
                 .filter(desired -> SecretPatch.isNeeded(desired, stored))
                 .ifPresent(desired -> means.secrets().write(user, desired, stored));
+        // An application with an address or a root of its own can use the Secret, so an obstacle does not keep it back.
         Optional<Finding> notReady = wanted.filter(this::fitsSpec).isPresent()
-                ? whyNotUsable(wanted.get()).or(this::roleProblem).or(this::uncheckedRoles)
+                ? connection
+                        .obstacle()
+                        .or(() -> whyNotUsable(wanted.get()))
+                        .or(this::roleProblem)
+                        .or(this::uncheckedRoles)
+                        .or(this::earlierCertificate)
                 : work;
         return new UserReport(notReady, work, roles.missing(account.roles()));
     }
 
-    /** All clients share one certificate. With a PKI realm it can be a login, which no grant covers. */
-    private Target target() {
-        Target target = means.realm().target();
-        boolean isGuest = !user.clusterNamespace().equals(user.getMetadata().getNamespace());
-        return target.clientCertificate().isPresent() && isGuest && PkiRealm.isIn(means.cluster())
-                ? target.presenting(Optional.empty())
-                : target;
+    /**
+     * The checks are about the stored certificate, which nodes load up to two minutes later. The earlier one can lack
+     * the name in url. A user that is ready stays so during a renewal.
+     */
+    private Optional<Finding> earlierCertificate() {
+        boolean namesMayDiffer = user.getSpec().url() != null
+                || means.cluster().getSpec().http().tls().secretName() != null;
+        if (!namesMayDiffer || UserReport.wasReady(user)) {
+            return Optional.empty();
+        }
+        return means.connections()
+                .certificate(means.realm())
+                .filter(stored -> !means.nodes().haveCertificate(means.api(), stored.serial()))
+                .map(stored -> Finding.waiting(
+                        UserReason.WaitingForNodes,
+                        "Not every node has loaded the current certificate yet. This takes up to two minutes"));
     }
 
     /** A password is put back into a changed Secret. The value of a key is stored nowhere else. */
@@ -227,10 +243,21 @@ final class Delivery {
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         UserReason.RoleMissing,
-                        "spec.roles: Elasticsearch does not have " + ShortList.of(missing)
-                                + ". Create each role, or correct its name. If it is in spec.auth.roles of the cluster,"
-                                + " Elasticsearch has dropped it: correct its definition",
+                        missingRoles(missing),
                         stalled));
+    }
+
+    private String missingRoles(List<String> missing) {
+        List<String> unlicensed = missing.stream().filter(roles::isUnlicensed).toList();
+        if (unlicensed.isEmpty()) {
+            return "spec.roles: Elasticsearch does not have " + ShortList.of(missing)
+                    + ". Create each role, or correct its name. If it is in spec.auth.roles of the cluster,"
+                    + " Elasticsearch has dropped it: correct its definition";
+        }
+        return "spec.roles: Elasticsearch has disabled " + ShortList.of(unlicensed)
+                + ". A role with query or field_security grants nothing if the license does not have document and field"
+                + " level security. Install a license that has them, or remove these fields from the role."
+                + " Otherwise correct its definition";
     }
 
     /** A user that is ready stays so, for example after a restart of the operator. */

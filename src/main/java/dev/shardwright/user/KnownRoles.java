@@ -1,5 +1,6 @@
 package dev.shardwright.user;
 
+import dev.shardwright.elasticsearch.security.SecurityApi.Role;
 import dev.shardwright.kubernetes.Digest;
 import java.util.List;
 import java.util.Map;
@@ -13,17 +14,26 @@ import java.util.Set;
  * @param dropped those of roles.yml that Elasticsearch does not use
  * @param inApi the built-in ones and those of the API; empty if Elasticsearch has not listed them yet
  */
-record KnownRoles(Optional<Map<String, String>> inFile, Set<String> dropped, Optional<Map<String, String>> inApi) {
+record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Optional<Map<String, Role>> inApi) {
+    /** @param needsLicense whether it has document or field level security */
+    record InFile(String digest, boolean needsLicense) {}
+
     /** Whether it is known of each of these roles whether it exists. */
     boolean covers(List<String> roles) {
         return inFile.isPresent() && (inApi.isPresent() || roles.stream().allMatch(this::isInFile));
     }
 
-    /** Those that are known not to exist. */
+    /** Those that are known not to exist, or to be disabled by the license. */
     List<String> missing(List<String> roles) {
         return covers(roles)
                 ? roles.stream().filter(role -> definition(role).isEmpty()).toList()
                 : List.of();
+    }
+
+    /** Whether the license is why a missing role is missing. For a role of the file, that is only the probable cause. */
+    boolean isUnlicensed(String role) {
+        return inFile.map(roles -> roles.get(role)).filter(InFile::needsLicense).isPresent()
+                || ofApi(role).filter(found -> !found.licensed()).isPresent();
     }
 
     /** One digest for each existing role with its definition; empty if a definition is not known. */
@@ -38,10 +48,10 @@ record KnownRoles(Optional<Map<String, String>> inFile, Set<String> dropped, Opt
 
     /** A digest of what a node must have loaded for these roles. Roles of the API need no loading. */
     String toLoad(List<String> roles) {
-        Map<String, String> file = inFile.orElse(Map.of());
+        Map<String, InFile> file = inFile.orElse(Map.of());
         return Digest.shortOf(roles.stream()
                 .sorted()
-                .map(role -> role + ":" + file.getOrDefault(role, ""))
+                .map(role -> role + ":" + (file.containsKey(role) ? file.get(role).digest() : ""))
                 .toList());
     }
 
@@ -50,6 +60,12 @@ record KnownRoles(Optional<Map<String, String>> inFile, Set<String> dropped, Opt
     }
 
     private Optional<String> definition(String role) {
-        return (isInFile(role) ? inFile : inApi).map(roles -> roles.get(role));
+        return isInFile(role)
+                ? inFile.map(roles -> roles.get(role).digest())
+                : ofApi(role).filter(Role::licensed).map(Role::digest);
+    }
+
+    private Optional<Role> ofApi(String role) {
+        return inApi.map(roles -> roles.get(role));
     }
 }

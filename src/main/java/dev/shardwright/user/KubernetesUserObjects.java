@@ -16,6 +16,8 @@ import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -127,6 +129,16 @@ final class KubernetesUserObjects implements UserObjects {
     public Optional<Secret> readSecret(String namespace, String name) {
         return Optional.ofNullable(
                 client.secrets().inNamespace(namespace).withName(name).get());
+    }
+
+    @Override
+    public List<Service> readServices(String namespace) {
+        return client.services().inNamespace(namespace).list().getItems();
+    }
+
+    @Override
+    public List<NetworkPolicy> readNetworkPolicies(String namespace) {
+        return client.resources(NetworkPolicy.class).inNamespace(namespace).list().getItems();
     }
 
     @Override

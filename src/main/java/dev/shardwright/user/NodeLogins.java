@@ -22,6 +22,7 @@ final class NodeLogins {
     private final Set<Question> asked = new HashSet<>();
     private final Map<Endpoint, String> silent = new HashMap<>();
     private final Map<Batch, Integer> refusals = new HashMap<>();
+    private final Map<Endpoint, Set<String>> certificates = new HashMap<>();
     private List<Endpoint> nodes = List.of();
 
     private record Question(Authentication login, List<String> roles) {}
@@ -47,6 +48,14 @@ final class NodeLogins {
         asked.clear();
         silent.clear();
         refusals.clear();
+        certificates.clear();
+    }
+
+    /** Whether every node has the certificate with this serial number. Each is asked at most once in a round. */
+    boolean haveCertificate(SecurityApi api, String serial) {
+        return nodes.stream().allMatch(node -> certificates
+                .computeIfAbsent(node, first -> api.certificates(node).asOptional().orElse(Set.of()))
+                .contains(serial));
     }
 
     void forget(Authentication login) {

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.cluster.Realms.Realm;
+import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.security.RoleDigest;
 import dev.shardwright.elasticsearch.security.SecurityApi;
+import dev.shardwright.elasticsearch.security.SecurityApi.Role;
+import dev.shardwright.user.KnownRoles.InFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -56,7 +59,7 @@ final class RoleCatalog {
      *     Elasticsearch was asked again
      */
     void read(Realm realm, Set<String> reported) {
-        Optional<Map<String, String>> inFile =
+        Optional<Map<String, InFile>> inFile =
                 file.equals(Optional.of(realm.roles())) ? known.inFile() : digests(realm.roles());
         file = Optional.of(realm.roles());
         states = realm.roleStates();
@@ -87,11 +90,11 @@ final class RoleCatalog {
         if (!used.stream().allMatch(known::isInFile) && !now.isBefore(asked.plus(expecting ? EXPECTING : IDLE))) {
             asked = now;
             switch (api.roles()) {
-                case Reply.Answer<Map<String, String>>(var roles) -> {
+                case Reply.Answer<Map<String, Role>>(var roles) -> {
                     known = new KnownRoles(known.inFile(), known.dropped(), Optional.of(roles));
                     failure = Optional.empty();
                 }
-                case Reply.Failure<Map<String, String>> failed -> failure = Optional.of(failed.message());
+                case Reply.Failure<Map<String, Role>> failed -> failure = Optional.of(failed.message());
             }
         }
         List<String> missing = known.missing(used);
@@ -100,10 +103,12 @@ final class RoleCatalog {
     }
 
     /** Empty if somebody has damaged the file. The next reconcile of the cluster repairs it. */
-    private static Optional<Map<String, String>> digests(String yaml) {
+    private static Optional<Map<String, InFile>> digests(String yaml) {
         try {
             return Optional.of(YAML.readTree(yaml)).filter(JsonNode::isObject).map(roles -> roles.properties().stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, role -> RoleDigest.of(role.getValue()))));
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey,
+                            role -> new InFile(RoleDigest.of(role.getValue()), RoleChecks.restricts(role.getValue())))));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }

@@ -5,6 +5,8 @@ import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.connection.LinkState;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,12 @@ interface UserObjects {
 
     /** From the API server. */
     Optional<Secret> readSecret(String namespace, String name);
+
+    /** From the API server, also those that the operator has not created. */
+    List<Service> readServices(String namespace);
+
+    /** From the API server, also those that the operator has not created. */
+    List<NetworkPolicy> readNetworkPolicies(String namespace);
 
     /** Creates a Secret, or changes exactly the stored version. Returns the new version. */
     Secret write(Secret desired, Optional<Secret> stored);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.HttpSecurity;
+import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyInfo;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyMark;
 import dev.shardwright.elasticsearch.target.Authentication;
@@ -72,9 +73,21 @@ class HttpSecurityTest {
                 {"superuser":{"cluster":["all"]},"other":{"cluster":["monitor"]},
                  "same":{"run_as":[],"metadata":{"a":1},"transient_metadata":{"enabled":true},"cluster":["all"]}}""");
 
-        Map<String, String> roles = security.roles().asOptional().orElseThrow();
+        Map<String, SecurityApi.Role> roles = security.roles().asOptional().orElseThrow();
 
         assertThat(roles.get("superuser")).isEqualTo(roles.get("same")).isNotEqualTo(roles.get("other"));
+    }
+
+    @Test
+    void aRoleThatTheLicenseDisablesIsNotLicensed() {
+        server.answers(200, """
+                {"superuser":{"cluster":["all"]},
+                 "fields":{"transient_metadata":{"unlicensed_features":["fls"],"enabled":false}}}""");
+
+        Map<String, SecurityApi.Role> roles = security.roles().asOptional().orElseThrow();
+
+        assertThat(roles.get("superuser").licensed()).isTrue();
+        assertThat(roles.get("fields").licensed()).isFalse();
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,8 @@ final class FakeSecurity implements SecurityApi {
     final Map<String, String> apiRoles = new HashMap<>(Map.of("superuser", "all", "reader", "read", "writer", "write"));
     final Map<String, Key> keys = new LinkedHashMap<>();
     final List<String> requests = new ArrayList<>();
+    final Set<String> unlicensed = new HashSet<>();
+    final Set<String> serials = new HashSet<>();
     boolean keysDisabled;
 
     private final InstantSource clock;
@@ -163,8 +166,19 @@ final class FakeSecurity implements SecurityApi {
     }
 
     @Override
-    public Reply<Map<String, String>> roles() {
-        return any("roles", node -> Reply.answer(Map.copyOf(apiRoles)));
+    public Reply<Set<String>> certificates(Endpoint endpoint) {
+        requests.add("certificates");
+        return Reply.answer(Set.copyOf(serials));
+    }
+
+    @Override
+    public Reply<Map<String, Role>> roles() {
+        return any(
+                "roles",
+                node -> Reply.answer(apiRoles.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                role -> new Role(role.getValue(), !unlicensed.contains(role.getKey()))))));
     }
 
     @Override

@@ -10,6 +10,8 @@ import dev.shardwright.user.FakeSecurity.Writes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
@@ -24,6 +26,9 @@ import java.util.TreeMap;
 final class FakeUserObjects implements UserObjects {
     final Map<String, ElasticUser> users = new TreeMap<>();
     final Map<String, Secret> secrets = new TreeMap<>();
+    final List<Service> services = new ArrayList<>();
+    final List<NetworkPolicy> policies = new ArrayList<>();
+    int lists;
     final List<String> written = new ArrayList<>();
 
     /** Secrets that an admission policy refuses. */
@@ -96,6 +101,18 @@ final class FakeUserObjects implements UserObjects {
     @Override
     public Optional<Secret> readSecret(String namespace, String name) {
         return Optional.ofNullable(secrets.get(namespace + "/" + name));
+    }
+
+    @Override
+    public List<Service> readServices(String namespace) {
+        lists++;
+        return List.copyOf(services);
+    }
+
+    @Override
+    public List<NetworkPolicy> readNetworkPolicies(String namespace) {
+        lists++;
+        return List.copyOf(policies);
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.shardwright.user;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.cluster.users.Accounts;
-import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.secrets.Passwords;
+import dev.shardwright.user.ConnectionCheck.Connection;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class RestoredSecret {
                 new Account.Password(
                         UserNames.withPassword(UserNames.account(user)).getLast(), Passwords.generate()),
                 new Account.Issue(Instant.parse("2026-05-01T12:00:00Z"), "", List.of()));
-        Target withoutTls = new Target(List.of(), false, "operator", "secret", List.of(), Optional.empty());
+        Connection withoutTls = new Connection("http://search", Optional.empty(), Optional.empty(), Optional.empty());
         Secret secret = new ApplicationSecret(
                         user, Accounts.in(accounts).orElseThrow().sealKey())
                 .with(issued, withoutTls, Optional.empty());

@@ -12,6 +12,7 @@ import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.kubernetes.secrets.Passwords;
@@ -51,6 +52,8 @@ final class UserWorld {
     final Map<String, Optional<RoleState>> roleStates = new HashMap<>();
     List<String> authorities = List.of(pem("first"));
     Optional<IssuedCertificate> clientCertificate = Optional.empty();
+    Optional<String> certificate = Optional.empty();
+    boolean tls = true;
     boolean paused;
     boolean hasOtherNodes;
 
@@ -176,6 +179,8 @@ final class UserWorld {
         Optional<Realm> next = Optional.of(new Realm(
                 cluster.getMetadata().getUid(),
                 target(),
+                certificate,
+                Set.of(Labels.selector("es", "data")),
                 hasOtherNodes,
                 fileRoles.entrySet().stream()
                         .map(role -> role.getKey() + ": {cluster: [" + role.getValue() + "]}\n")
@@ -220,11 +225,11 @@ final class UserWorld {
     Target target() {
         return new Target(
                         security.nodes.stream().map(node -> node.endpoint).toList(),
-                        true,
+                        tls,
                         "operator",
                         "secret",
                         authorities,
-                        Optional.empty())
+                        certificate)
                 .presenting(clientCertificate);
     }
 

@@ -32,6 +32,16 @@ public record ElasticUserSpec(
                         + " username and password or api-key. Default: the name of this resource.")
         String secretName,
 
+        @Size(min = 1, max = 1000)
+        @ValidationRule(
+                value = "isURL(self) && self.matches('^https?://[^@?# ]+$') && url(self).getHostname() != ''",
+                message = "url must be https://host:port or http://host:port, without user name, query and fragment")
+        @JsonPropertyDescription(
+                "The address that the application gets in the key url, for example https://search.example.org:9200. The"
+                        + " certificate of the cluster must cover its host. The operator never connects to it. Default:"
+                        + " the address of a Service of the cluster that the certificate covers.")
+        String url,
+
         @Size(max = 20)
         @ValidationRule(
                 value = "self.matches('^([0-9]{1,5}h)?([0-9]{1,5}m)?([0-9]{1,5}s)?$') && self != ''"

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The roles of {@code spec.auth} about which Elasticsearch is asked. It only shows the privileges of whole users, so the
@@ -53,13 +54,17 @@ public record RoleChecks(List<Role> roles) {
         }
     }
 
+    /** Whether a role has document or field level security, which not every license has. */
+    public static boolean restricts(JsonNode role) {
+        return Stream.of("indices", "remote_indices")
+                .flatMap(field -> role.path(field).valueStream())
+                .anyMatch(entry -> entry.has("query") || entry.has("field_security"));
+    }
+
     /** The entry of a role in the roles.yml of a Secret. */
     public record Definition(String secret, JsonNode body) {
-        /** Whether it has document or field level security, which not every license has. */
-        boolean restricts() {
-            return body.path("indices")
-                    .valueStream()
-                    .anyMatch(entry -> entry.has("query") || entry.has("field_security"));
+        public boolean restricts() {
+            return RoleChecks.restricts(body);
         }
 
         /** Elasticsearch answers the same for such a role as for one that it has skipped. */

@@ -74,7 +74,8 @@ public final class RoleWarning {
 
     private static String undefined(Role role) {
         return " does not exist or grants nothing: define it in spec.auth.roles or with the API, or correct its name in"
-                + " Secret " + first(role.assignedIn(), NAMES_SHOWN, ", ");
+                + " Secret " + first(role.assignedIn(), NAMES_SHOWN, ", ")
+                + ". A role with query or field_security grants nothing with the basic license";
     }
 
     private static String users(Role role) {

@@ -46,6 +46,8 @@ public final class HttpSecurity implements SecurityApi {
 
     private record User(List<String> roles) {}
 
+    private record Certificate(String serialNumber) {}
+
     private record Created(String encoded) {}
 
     private record Page(int count, Optional<List<Key>> apiKeys) {
@@ -90,12 +92,25 @@ public final class HttpSecurity implements SecurityApi {
     }
 
     @Override
-    public Reply<Map<String, String>> roles() {
+    public Reply<Set<String>> certificates(Endpoint node) {
+        return client.askOnly(node, Request.getList("/_ssl/certificates", Certificate.class, all -> all.stream()
+                .map(certificate -> certificate.serialNumber().replaceFirst("^0+(?=.)", ""))
+                .collect(Collectors.toUnmodifiableSet())));
+    }
+
+    @Override
+    public Reply<Map<String, Role>> roles() {
         return client.ask(Request.getMap("/_security/role", JsonNode.class, roles -> {
             MalformedAnswerException.require(roles.containsKey("superuser"), "the built-in roles are missing");
             return roles.entrySet().stream()
-                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, role -> RoleDigest.of(role.getValue())));
+                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, role -> role(role.getValue())));
         }));
+    }
+
+    private static Role role(JsonNode definition) {
+        return new Role(
+                RoleDigest.of(definition),
+                definition.at("/transient_metadata/enabled").asBoolean(true));
     }
 
     @Override

@@ -19,8 +19,11 @@ public interface SecurityApi extends AutoCloseable {
     /** The names of the roles that one node gives to this login; the failure UNAUTHORIZED if it refuses it. */
     Reply<Set<String>> logIn(Endpoint node, Authentication login);
 
-    /** A digest of the privileges of each built-in role and each role of the API, by name. Not those of roles.yml. */
-    Reply<Map<String, String>> roles();
+    /** The serial numbers of the certificates that one node has, in lower-case hexadecimal without leading zeros. */
+    Reply<Set<String>> certificates(Endpoint node);
+
+    /** Each built-in role and each role of the API, by name. Not those of roles.yml. */
+    Reply<Map<String, Role>> roles();
 
     /** Creates an API key with the privileges that its owner has now. Returns it when {@link #keys} lists it. */
     Reply<Outcome<Authentication.ApiKey>> createKey(Authentication.Basic owner, KeyMark mark);
@@ -32,6 +35,14 @@ public interface SecurityApi extends AutoCloseable {
 
     @Override
     void close();
+
+    /**
+     * A role.
+     *
+     * @param digest of its privileges
+     * @param licensed false if it has features that the license does not allow. It then grants nothing
+     */
+    record Role(String digest, boolean licensed) {}
 
     /** The resource and the roles for which a key is created. They are stored in its metadata. */
     record KeyMark(String namespace, String name, String uid, List<String> roles) {}

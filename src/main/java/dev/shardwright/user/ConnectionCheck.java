@@ -1,0 +1,128 @@
+package dev.shardwright.user;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HttpTls;
+import dev.shardwright.api.HttpTls.ClientAuthentication;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.UserReason;
+import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
+import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.CertificateInfo;
+import dev.shardwright.cluster.ApplicationTrust;
+import dev.shardwright.cluster.Realms.Realm;
+import dev.shardwright.cluster.resources.PkiRealm;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.ClusterDomain;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.user.AddressRule.Address;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds what the applications of one cluster need besides their login, and whether a strict client can connect with it.
+ * The operator's own requests prove nothing about that: it connects to pods, and trusts exactly their certificate.
+ */
+final class ConnectionCheck {
+    private final CertificateChecks checks;
+    private final RecentList<Service> services;
+    private final RecentList<NetworkPolicy> policies;
+
+    /**
+     * The keys of a Secret besides the login.
+     *
+     * @param authorities empty without TLS
+     * @param obstacle why a client cannot connect with them
+     */
+    record Connection(
+            String url, Optional<String> authorities, Optional<IssuedCertificate> client, Optional<Finding> obstacle) {}
+
+    /** @param namespace that of the cluster */
+    ConnectionCheck(UserObjects objects, String namespace, CertificateChecks checks) {
+        this.checks = checks;
+        this.services = new RecentList<>(() -> objects.readServices(namespace));
+        this.policies = new RecentList<>(() -> objects.readNetworkPolicies(namespace));
+    }
+
+    Connection of(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
+        Target target = realm.target();
+        Address address = new AddressRule(
+                        user, cluster, target.tls(), certificate(realm), realm.podLabels(), ClusterDomain.current())
+                .address(() -> services.get(now));
+        Optional<String> authorities = target.tls() ? Optional.of(authorities(realm)) : Optional.empty();
+        // All clients share one certificate. With a PKI realm it can be a login, which no grant covers.
+        boolean isGuest = !user.clusterNamespace().equals(user.getMetadata().getNamespace());
+        boolean withholds = isGuest && target.clientCertificate().isPresent() && PkiRealm.isIn(cluster);
+        Optional<Finding> obstacle = address.problem()
+                .map(problem -> Finding.stalled(UserReason.AddressUnusable, problem))
+                .or(() -> authorities.flatMap(trusted -> whyNotVerified(cluster, realm, trusted, now)))
+                .or(() -> withholds ? whyCertificateIsNeeded(cluster) : Optional.empty())
+                .or(() -> whyBlocked(user, cluster, realm, now));
+        return new Connection(
+                address.url(), authorities, withholds ? Optional.empty() : target.clientCertificate(), obstacle);
+    }
+
+    /** The certificate that the nodes have, or will have when they have loaded it. */
+    Optional<CertificateInfo> certificate(Realm realm) {
+        return presented(realm).flatMap(checks::info);
+    }
+
+    private Optional<String> presented(Realm realm) {
+        return realm.certificate().filter(pem -> realm.target().tls() && checks.info(pem).isPresent());
+    }
+
+    private String authorities(Realm realm) {
+        String trusted = String.join("", ApplicationTrust.authorities(realm.target()));
+        return presented(realm).map(chain -> checks.withRoot(chain, trusted)).orElse(trusted);
+    }
+
+    private Optional<Finding> whyNotVerified(ElasticCluster cluster, Realm realm, String trusted, Instant now) {
+        HttpTls tls = cluster.getSpec().http().tls();
+        String secret = tls.secretName() != null
+                ? tls.secretName()
+                : cluster.getSpec().certificates().authoritySecretName();
+        if (secret == null) {
+            return Optional.empty();
+        }
+        return presented(realm)
+                .flatMap(chain -> checks.server(chain, trusted).flaw(now))
+                .map(flaw -> Finding.stalled(
+                        UserReason.CertificateNotVerifiable,
+                        "Secret " + secret + " of the ElasticCluster: " + flaw.message()));
+    }
+
+    private static Optional<Finding> whyCertificateIsNeeded(ElasticCluster cluster) {
+        if (cluster.getSpec().http().tls().clientAuthentication() != ClientAuthentication.Required) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.stalled(
+                UserReason.ClientCertificateMissing,
+                "The cluster requires a client certificate, and the Secret has none: with the PKI realm of the cluster,"
+                        + " it could be a login. The application needs one from an authority in"
+                        + " spec.http.tls.clientCAs of the ElasticCluster. For the Secret to be enough, set"
+                        + " clientAuthentication to Optional there, or remove the realm"));
+    }
+
+    /** The operator's own policy admits all clients. With spec.url, they can come through a proxy. */
+    private Optional<Finding> whyBlocked(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
+        if (!cluster.getSpec().networkPolicy().disabled() || user.getSpec().url() != null) {
+            return Optional.empty();
+        }
+        String namespace = user.getMetadata().getNamespace();
+        List<NetworkPolicy> all = policies.get(now);
+        Set<String> blocking = new NetworkRule(user.clusterNamespace(), namespace).blocking(all, realm.podLabels());
+        if (blocking.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.stalled(
+                UserReason.BlockedByNetworkPolicy,
+                "NetworkPolicy " + ShortList.of(blocking) + " in the namespace " + user.clusterNamespace()
+                        + " admits no pod of the namespace " + namespace + " to port " + Names.HTTP_PORT
+                        + " of the cluster. Allow it there, or set spec.url to an address that the application can"
+                        + " reach"));
+    }
+}
