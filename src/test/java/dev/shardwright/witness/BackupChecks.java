@@ -2,6 +2,7 @@ package dev.shardwright.witness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** The claims of a SnapshotRepository and a SnapshotSchedule. */
 final class BackupChecks {
+    /** Snapshots outlive their cluster. */
+    private static final List<String> NO_NODES = List.of("ClusterMissing", "ClusterHibernated");
+
     private BackupChecks() {}
 
     /** It can be read, and a folder outlives the pods. A write would disturb tests that count or break requests. */
@@ -55,15 +59,15 @@ final class BackupChecks {
                 kubernetes.list("Snapshot", schedule.namespace(), "shardwright.dev/schedule", schedule.name()).stream()
                         .filter(snapshot -> snapshot.says("Succeeded", "True"))
                         .collect(Collectors.groupingBy(snapshot -> snapshot.text("/spec/repositoryRef/name")));
-        assertCounted(
-                schedule,
-                byRepository.entrySet().stream()
-                        .flatMap(entry -> {
-                            PlainObject repository =
-                                    kubernetes.get("SnapshotRepository", schedule.namespace(), entry.getKey());
-                            return stored(entry.getValue(), snapshotsIn(kubernetes, repository)).stream();
-                        })
-                        .toList());
+        List<String> stored = new ArrayList<>();
+        byRepository.forEach((name, snapshots) -> {
+            PlainObject repository = kubernetes.get("SnapshotRepository", schedule.namespace(), name);
+            if (NO_NODES.stream().anyMatch(repository.at("/status/conditions").findValuesAsText("reason")::contains)) {
+                throw new OutOfReach("no node runs that could read the repository " + name);
+            }
+            stored.addAll(stored(snapshots, snapshotsIn(kubernetes, repository)));
+        });
+        assertCounted(schedule, stored);
     }
 
     /** The names of those Snapshots whose snapshot is complete in the repository. */

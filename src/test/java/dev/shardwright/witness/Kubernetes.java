@@ -34,7 +34,7 @@ record Kubernetes(KubernetesClient client) {
     /** The ElasticCluster in the clusterRef of a resource. */
     PlainObject clusterOf(PlainObject resource) {
         if (resource.at("/spec").has("external")) {
-            throw new OutOfReach();
+            throw new OutOfReach("the cluster is external, so no Secret with a login is published for it");
         }
         return get(
                 "ElasticCluster",

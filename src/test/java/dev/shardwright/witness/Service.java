@@ -35,6 +35,14 @@ final class Service {
         return of(kubernetes, Login.ofElastic(kubernetes, cluster), cluster.namespace(), cluster.name() + "-http");
     }
 
+    /** The Service in the Secret of an ElasticUser, for its login. */
+    static Service ofUser(Kubernetes kubernetes, PlainObject user) {
+        PlainObject cluster = kubernetes.clusterOf(user);
+        PlainObject secret = kubernetes.get(
+                "Secret", user.namespace(), user.at("/spec/secretName").asText(user.name()));
+        return of(kubernetes, Login.ofApplication(secret), cluster.namespace(), cluster.name() + "-http");
+    }
+
     /** A host that is not the full name of a Service is in the user's own DNS, and leads to the given Service. */
     static Service of(Kubernetes kubernetes, Login login, String namespace, String name) {
         Matcher host = IN_KUBERNETES.matcher(login.url().getHost());

@@ -18,10 +18,7 @@ final class UserCheck {
 
     static void secretWorks(Kubernetes kubernetes, PlainObject user) {
         PlainObject cluster = kubernetes.clusterOf(user);
-        PlainObject secret = kubernetes.get(
-                "Secret", user.namespace(), user.at("/spec/secretName").asText(user.name()));
-        Service service =
-                Service.of(kubernetes, Login.ofApplication(secret), cluster.namespace(), cluster.name() + "-http");
+        Service service = Service.ofUser(kubernetes, user);
         service.useEach(node -> node.get("/_security/_authenticate"));
         List<JsonNode> roles = Service.of(kubernetes, cluster).ask(elastic -> Json.texts(user.at("/spec/roles")).stream()
                 .map(role -> definition(kubernetes, cluster, elastic, role))
