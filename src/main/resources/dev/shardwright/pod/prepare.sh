@@ -27,6 +27,15 @@ for path in "$data"/{node.lock,_state,indices} "$data"/nodes/*/{node.lock,_state
   [ ! -e "$path" ] || [ -w "$path" ] || fail "$path belongs to user $(stat -c %u "$path") and is not writable for user $(id -u) (groups $(id -G)), because the storage does not apply fsGroup: set securityContext.runAsUser in the podTemplate to that user, or change the owner of the files"
 done
 [ -z "${NEEDS_NODE_STATE:-}" ] || [ "$state" = present ] || fail "the volume at $data has no node state, and during a takeover a node starts only on a volume of the old owner: bind the claim to that volume. Its root must be the data directory"
+# A tag need not show the version, and a node of the next major version changes its data for good.
+if [ "$state" = present ] && [ -f "$revision"/version ]; then
+  wanted=$(cat "$revision"/version)
+  for jar in "$home"/lib/elasticsearch-[0-9]*.jar; do
+    actual=$(basename "$jar" .jar)
+    actual=${actual#elasticsearch-}
+    [ "${actual%%.*}" -le "${wanted%%.*}" ] || fail "spec.image has Elasticsearch $actual, but spec.version is $wanted. The data is unchanged. Set spec.image back. To upgrade, then change spec.version and spec.image together"
+  done
+fi
 
 # Settings in the environment win over elasticsearch.yml. The operator has checked those in the spec; those that the
 # Elasticsearch container gets by envFrom are known only here, where the same envFrom stands.
@@ -64,22 +73,22 @@ if [ -d /mnt/shardwright/plugins ]; then
 fi
 
 # When Elasticsearch cannot start, its log ends with a long stack trace, and Kubernetes keeps only the last 2 KB of it. So the
-# error itself goes to the file whose content Kubernetes reports.
-if [ -f "$config"/log4j2.properties ]; then
-  cat >>"$config"/log4j2.properties <<'X'
-
+# error and its causes go to the file whose content Kubernetes reports, without the frames. Elasticsearch merges all files of
+# this name below its configuration directory, so this also works if the user has mounted their own.
+mkdir -p "$config"/.shardwright
+cat >"$config"/.shardwright/log4j2.properties <<'X'
 appender.termination.type = File
 appender.termination.name = termination
 appender.termination.fileName = ${sys:es.logs.base_path}/termination-log
 appender.termination.layout.type = PatternLayout
-appender.termination.layout.pattern = %m: %throwable{short.message}%n
+appender.termination.layout.pattern = %m%n%replace{%throwable}{\\R\\s+(at |[.][.][.] ).*}{}
+appender.termination.layout.alwaysWriteExceptions = false
 appender.termination.filter.threshold.type = ThresholdFilter
 appender.termination.filter.threshold.level = error
 logger.termination.name = org.elasticsearch.bootstrap
 logger.termination.level = info
 logger.termination.appenderRef.termination.ref = termination
 X
-fi
 
 install -m 0640 "$revision"/elasticsearch.yml "$config"/elasticsearch.yml
 # A node does not start with two native realms, or with two realms of one name. envFrom can have such a realm.
@@ -87,10 +96,17 @@ if [ -f "$revision"/native-realm.yml ] &&
   ! grep -qiE '^[^=]*xpack[._]security[._]authc[._]realms[._](native[._]|[^=]*default_+native)' <<<"$(env)"; then
   cat "$revision"/native-realm.yml >>"$config"/elasticsearch.yml
 fi
-# Elasticsearch reads the file again whenever it looks for a master. It is gone when the takeover has ended.
+# Elasticsearch reads the file again whenever it looks for a master.
+own_hosts=$revision/unicast_hosts.txt
 if [ -d "$seed_hosts" ]; then
+  # The file of a takeover is gone when it has ended, so the address of the cluster's own nodes must be a setting.
   ln -sfn "$seed_hosts"/unicast_hosts.txt "$config"/unicast_hosts.txt
   printf '\ndiscovery.seed_providers: file\n' >>"$config"/elasticsearch.yml
+  [ ! -f "$own_hosts" ] || printf 'discovery.seed_hosts: "%s"\n' "$(cat "$own_hosts")" >>"$config"/elasticsearch.yml
+elif [ -f "$own_hosts" ]; then
+  install -m 0640 "$own_hosts" "$config"/unicast_hosts.txt
+  # Without the empty list, the node also looks for others on localhost.
+  printf '\ndiscovery.seed_providers: file\ndiscovery.seed_hosts: []\n' >>"$config"/elasticsearch.yml
 fi
 mkdir -p "$config"/jvm.options.d
 install -m 0640 "$revision"/heap.options "$config"/jvm.options.d/heap.options

@@ -118,7 +118,10 @@ class KubectlPluginTest {
         create(
                 "apiVersion: shardwright.dev/v1alpha1\nkind: Kibana\nmetadata: {name: view}\nspec: {clusterRef: {name: one}}");
 
-        assertThat(plugin("status").output()).containsPattern("one +2/3").containsPattern("(?m)^view ");
+        assertThat(plugin("status").output())
+                .containsPattern("(?m)^ElasticCluster\nNAME .*\none +2/3")
+                .containsPattern("(?m)^\nKibana\nNAME .*\nview ")
+                .doesNotContain("SnapshotSchedule");
         assertThat(plugin("status", "one").output())
                 .containsPattern("one +2/3")
                 .containsPattern("one-node-0 +Member +Restart +OnlyCopyOfShard +index logs")

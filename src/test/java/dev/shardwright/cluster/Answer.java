@@ -285,8 +285,11 @@ public final class Answer {
         int initializing = (int) shards.stream()
                 .filter(c -> c.state() == ShardCopy.State.INITIALIZING)
                 .count();
+        int unassigned = (int) shards.stream()
+                .filter(c -> c.state() == ShardCopy.State.UNASSIGNED)
+                .count();
         ClusterHealth counters = new ClusterHealth(
-                "es", health, false, nodes.size(), nodes.size(), shards.size(), 0, initializing, 0, 0, 0);
+                "es", health, false, nodes.size(), nodes.size(), shards.size(), 0, initializing, unassigned, 0, 0);
         return Fixtures.facts(new Known(
                 now.minus(age),
                 "es",

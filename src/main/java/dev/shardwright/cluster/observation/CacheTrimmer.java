@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.cluster.resources.PodFiles;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -42,12 +43,14 @@ final class CacheTrimmer {
 
     /**
      * There are more pods than other objects, and the spec is the largest part of a pod. Only what the operator reads
-     * is kept: the Kubernetes node, and the names, images, readiness probes and memory limits of containers. The files in its
-     * annotations are also in its StatefulSet. The operator never writes a pod back.
+     * is kept: the Kubernetes node, and the names, images, readiness probes and memory limits of containers. Of the files in its
+     * annotations, it shares two with its StatefulSet. The operator never writes a pod back.
      */
     private void trimPod(Pod pod) {
         if (pod.getMetadata().getAnnotations() != null) {
-            pod.getMetadata().getAnnotations().keySet().removeIf(name -> name.startsWith(Labels.FILE));
+            Map<String, String> annotations = pod.getMetadata().getAnnotations();
+            annotations.keySet().removeIf(name -> name.startsWith(Labels.FILE) && !PodFiles.explainsFailures(name));
+            annotations.replaceAll((name, text) -> name.startsWith(Labels.FILE) ? texts.of(text) : text);
         }
         PodSpec whole = pod.getSpec();
         pod.setSpec(new PodSpecBuilder()

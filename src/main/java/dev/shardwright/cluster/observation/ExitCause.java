@@ -1,59 +1,139 @@
 package dev.shardwright.cluster.observation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.shardwright.cluster.resources.PodFiles;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Why a container has ended. Kubernetes has its exit code and the last 2,048 bytes of its log. Elasticsearch writes a JSON
- * object for each event there, and after an error several more about its shutdown.
- */
-final class ExitCause {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String OUT_OF_MEMORY = "OOMKilled";
+/** Why a container has ended, and what to do. The text is the same in each phase of a crash loop. */
+public record ExitCause(Pod pod, String container, ContainerStateTerminated ended) {
+    static final String OUT_OF_MEMORY = "OOMKilled";
+
+    private static final int LONGEST = 500;
+
+    /** The exit code of Java with ExitOnOutOfMemoryError. */
+    private static final int JAVA_MEMORY = 3;
     /** Elasticsearch ends with it if the host or the configuration is not suitable. */
     private static final int BOOTSTRAP_CHECK = 78;
 
-    private static final Set<String> ERRORS = Set.of("ERROR", "FATAL");
-    /** Texts that say only that there was an error. */
-    private static final Pattern GENERAL = Pattern.compile("(ERROR: )?Elasticsearch (died|did not exit|exited) .*");
+    private static final int KILLED = 137;
+    private static final int STOPPED = 143;
 
-    private static final Pattern CHECK = Pattern.compile("(?s)bootstrap check failure \\[.*");
-    private static final Pattern LINKS = Pattern.compile("; for more information see \\[[^]]*]");
-    /** The end of a message in an object whose beginning is cut off. */
-    private static final Pattern REST = Pattern.compile("(?:.*\"message\":\\s*\")?(.{20,}?)\", *\"ecs\\.version\".*");
+    private static final Pattern JAVA_MEMORY_ERROR = Pattern.compile("java\\.lang\\.OutOfMemoryError: ([^\\n\"\\\\]*)");
+    private static final Pattern OF_HEAP = Pattern.compile("Java heap space|GC overhead");
+    private static final Pattern OF_LOGGING = Pattern.compile("log4j\\.core\\.config\\.|LogConfigurator\\.configure");
+    private static final Pattern OF_JAVA = Pattern.compile(
+            "starting java failed|Could not create the Java Virtual Machine|during initialization of VM");
 
-    private ExitCause() {}
-
-    /** The reason in words; empty if Kubernetes knows only the exit code. */
-    static Optional<String> of(Pod pod, String container, ContainerStateTerminated ended) {
+    /** The cause in the first sentence, then what to do. */
+    public String text() {
         if (OUT_OF_MEMORY.equals(ended.getReason())) {
-            return Optional.of("it needed more memory than its limit"
-                    + limit(pod, container).map(" of "::concat).orElse("") + " (OOMKilled): increase the limit"
-                    + (container.equals(Names.CONTAINER) ? ", or reduce the heap" : ""));
+            return subject() + " needed more memory than its limit"
+                    + limit().map(" of "::concat).orElse("") + " (OOMKilled). Increase the limit"
+                    + (isElasticsearch() ? " in nodePools[].resources, or reduce nodePools[].heap" : "");
         }
-        Optional<String> cause = Optional.ofNullable(ended.getMessage())
-                .flatMap(log -> cause(log.lines().toList()));
-        if (!container.equals(Names.CONTAINER) || !Objects.equals(ended.getExitCode(), BOOTSTRAP_CHECK)) {
-            return cause;
+        if (isElasticsearch()) {
+            return ofElasticsearch();
         }
-        return Optional.of("a bootstrap check failed: "
-                + cause.map(ExitCause::check)
-                        .orElseGet(() -> "kubectl logs " + pod.getMetadata().getName() + " -c " + container
-                                + " --previous shows which one"));
+        return LogTail.error(log())
+                .map(error -> withLog(subject() + ": " + ShortText.of(error, LONGEST)))
+                .orElseGet(this::unknown);
     }
 
-    private static Optional<String> limit(Pod pod, String container) {
+    /** A cause for which there is no advice, and where to read more. */
+    public String withLog(String cause) {
+        return Advice.join(cause, "The container " + ending() + ": see " + logCommand());
+    }
+
+    private String ofElasticsearch() {
+        if (exitCode() == KILLED || exitCode() == STOPPED) {
+            return "Elasticsearch was stopped by a signal (exit code " + exitCode() + "). Check liveness probes in the"
+                    + " podTemplate and the memory of the host: see kubectl describe pod " + podName();
+        }
+        Matcher memory = JAVA_MEMORY_ERROR.matcher(log());
+        boolean isNamed = memory.find();
+        // The termination log can have an earlier error that the node has survived.
+        if (isNamed ? OF_HEAP.matcher(memory.group(1)).find() : exitCode() == JAVA_MEMORY) {
+            return "Elasticsearch ran out of Java heap"
+                    + PodFiles.heap(pod).map(heap -> " (" + heap + ")").orElse("")
+                    + ". Increase nodePools[].heap and the memory limit";
+        }
+        return cause().map(cause -> Advice.forElasticsearch(cause)
+                        .map(advice -> Advice.join(cause, advice))
+                        .orElseGet(() -> withLog(cause)))
+                .orElseGet(this::unknown);
+    }
+
+    private Optional<String> cause() {
+        Optional<String> error = LogTail.error(log()).map(ExitCause::shorter);
+        String detail = error.map(": "::concat).orElse("");
+        if (OF_LOGGING.matcher(log()).find()) {
+            return Optional.of("log4j2.properties is not valid" + detail);
+        }
+        if (OF_JAVA.matcher(log()).find()) {
+            return Optional.of("Java does not start" + detail);
+        }
+        if (detail.contains("must not contain any index level settings")) {
+            List<String> keys = PodFiles.indexSettings(pod);
+            return Optional.of("a node does not accept index level settings"
+                    + (keys.isEmpty() ? "" : ": " + ShortList.of(keys)));
+        }
+        if (error.isEmpty() && exitCode() == BOOTSTRAP_CHECK) {
+            return Optional.of("a bootstrap check failed"
+                    + LogTail.cutMessage(log()).map(end -> ": …" + shorter(end)).orElse(""));
+        }
+        return error;
+    }
+
+    /** Without the general parts of common errors. */
+    private static String shorter(String error) {
+        return ShortText.of(
+                error.replaceAll(" please check that any required plugins[^;]*|starting java failed with \\[\\d+] ?", "")
+                        .replaceAll(" (did you mean [^?]*\\?)", " ($1)"),
+                LONGEST);
+    }
+
+    private String unknown() {
+        return subject() + " " + ending() + ", and the end of its log does not say why. See " + logCommand();
+    }
+
+    private boolean isElasticsearch() {
+        return container.equals(Names.CONTAINER);
+    }
+
+    private String subject() {
+        return isElasticsearch() ? "Elasticsearch" : "container " + container;
+    }
+
+    private String ending() {
+        return "ended with exit code " + exitCode();
+    }
+
+    private int exitCode() {
+        return Objects.requireNonNullElse(ended.getExitCode(), 0);
+    }
+
+    private String log() {
+        return Objects.requireNonNullElse(ended.getMessage(), "");
+    }
+
+    private String podName() {
+        return pod.getMetadata().getName();
+    }
+
+    private String logCommand() {
+        return "kubectl logs " + podName() + " -c " + container + " --previous";
+    }
+
+    private Optional<String> limit() {
         return pod.getSpec().getContainers().stream()
                 .filter(c -> c.getName().equals(container) && c.getResources() != null)
                 .map(c -> c.getResources().getLimits())
@@ -62,54 +142,5 @@ final class ExitCause {
                 .filter(Objects::nonNull)
                 .map(Quantity::toString)
                 .findFirst();
-    }
-
-    /** The first error. If there is none, the lines that are not from the log of Elasticsearch. */
-    private static Optional<String> cause(List<String> lines) {
-        Optional<String> error =
-                lines.stream().flatMap(line -> error(line).stream()).findFirst();
-        if (error.isPresent()) {
-            return error;
-        }
-        boolean isElasticsearch = lines.stream().anyMatch(line -> line.startsWith("{"));
-        String others = String.join(
-                "\n",
-                lines.stream()
-                        .filter(line ->
-                                !line.startsWith("{") && !GENERAL.matcher(line).matches())
-                        .map(line -> isElasticsearch ? rest(line) : line)
-                        .toList());
-        return Optional.of(others.replaceAll("[:\\s]+$", "")).filter(text -> !text.isBlank());
-    }
-
-    private static Optional<String> error(String line) {
-        if (!line.startsWith("{")) {
-            return Optional.empty();
-        }
-        try {
-            JsonNode event = JSON.readTree(line);
-            String level = event.path("log.level").asText(event.path("level").asText());
-            String message = event.path("message").asText();
-            String detail = event.path("error.message").asText();
-            return ERRORS.contains(level)
-                    ? Optional.of(detail.isBlank() || message.contains(detail) ? message : message + ": " + detail)
-                    : Optional.empty();
-        } catch (JsonProcessingException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static String rest(String line) {
-        Matcher cut = REST.matcher(line);
-        if (cut.matches()) {
-            return "..." + cut.group(1).replace("\\n", " ").replace("\\\"", "\"");
-        }
-        return line.endsWith("}") ? "" : line;
-    }
-
-    /** The failed checks without the introduction. */
-    private static String check(String message) {
-        Matcher checks = CHECK.matcher(message);
-        return LINKS.matcher(checks.find() ? checks.group() : message).replaceAll("");
     }
 }

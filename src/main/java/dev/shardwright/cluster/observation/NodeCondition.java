@@ -36,6 +36,9 @@ public record NodeCondition(State state, String message) {
             "RunContainerError",
             "StartError");
 
+    /** With these, the end of the last container says more than the message of the kubelet. */
+    private static final Set<String> AFTER_START = Set.of("CrashLoopBackOff", "RunContainerError", "StartError");
+
     /** A registry that is busy or cannot be reached causes these, too. */
     private static final Set<String> PULL_FAILED = Set.of("ImagePullBackOff", "ErrImagePull");
 
@@ -49,8 +52,6 @@ public record NodeCondition(State state, String message) {
 
     /** No node is ready sooner. The kubelet reports the end of the last container up to some seconds after the next start. */
     private static final Duration QUICKEST_START = Duration.ofSeconds(5);
-
-    private static final int LONGEST = 600;
 
     public enum State {
         /** There is no pod. */
@@ -183,16 +184,17 @@ public record NodeCondition(State state, String message) {
         return statuses(pod, true).stream().filter(s -> names.contains(s.getName()));
     }
 
-    /** Why the last start failed, if Elasticsearch ended soon after it, and now starts again. */
-    private static Optional<String> failedStart(Pod pod, ContainerStatus status) {
+    /** Whether Elasticsearch ended soon after its last start, and now starts again. */
+    private static boolean hasFailedToStart(Pod pod, ContainerStatus status) {
         return Optional.ofNullable(status.getState().getRunning())
                 .filter(running -> Names.CONTAINER.equals(status.getName()) && !Boolean.TRUE.equals(status.getReady()))
                 .filter(running -> !wasReady(pod, running))
                 .flatMap(running -> Optional.ofNullable(status.getLastState()))
                 .map(ContainerState::getTerminated)
-                .filter(ended -> ended.getExitCode() != null && !WITHOUT_ERROR.contains(ended.getExitCode()))
+                .filter(ended -> ExitCause.OUT_OF_MEMORY.equals(ended.getReason())
+                        || (ended.getExitCode() != null && !WITHOUT_ERROR.contains(ended.getExitCode())))
                 .filter(NodeCondition::endedSoon)
-                .map(ended -> "starts again; the last start ended with exit code " + ended.getExitCode());
+                .isPresent();
     }
 
     /** Whether all containers were ready since this one was started. Then its start has not failed. */
@@ -218,7 +220,7 @@ public record NodeCondition(State state, String message) {
                 .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
                 .findFirst()
                 .map(c -> new NodeCondition(
-                        State.Scheduling, "no Kubernetes node fits: " + or(c.getMessage(), c.getReason())));
+                        State.Scheduling, WaitingCause.ofScheduling(or(c.getMessage(), or(c.getReason(), "no message")))));
     }
 
     private static Optional<String> failure(Pod pod) {
@@ -229,40 +231,20 @@ public record NodeCondition(State state, String message) {
 
     private static Optional<String> failure(Pod pod, ContainerStatus status) {
         ContainerState state = status.getState();
-        if (state != null
-                && state.getWaiting() != null
-                && STUCK.contains(or(state.getWaiting().getReason(), ""))) {
-            return Optional.of(cut("container " + status.getName() + ": "
-                    + state.getWaiting().getReason() + ": " + cause(pod, status)));
+        if (state == null) {
+            return Optional.empty();
         }
-        Optional<String> failedStart = state == null ? Optional.empty() : failedStart(pod, status);
-        if (failedStart.isPresent()) {
-            return Optional.of(
-                    cut("container " + status.getName() + ": " + failedStart.get() + ": " + cause(pod, status)));
+        Optional<ContainerStateTerminated> last =
+                Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated);
+        String waitsFor = state.getWaiting() == null ? "" : or(state.getWaiting().getReason(), "");
+        if (STUCK.contains(waitsFor) && (last.isEmpty() || !AFTER_START.contains(waitsFor))) {
+            return Optional.of(WaitingCause.ofContainer(status));
         }
-        boolean failed = state != null
-                && state.getTerminated() != null
-                && state.getTerminated().getExitCode() != null
-                && state.getTerminated().getExitCode() != 0;
-        if (failed) {
-            return Optional.of(cut("container " + status.getName() + " ended with exit code "
-                    + state.getTerminated().getExitCode() + ": "
-                    + ExitCause.of(pod, status.getName(), state.getTerminated())
-                            .map(NodeCondition::tail)
-                            .orElseGet(() -> or(state.getTerminated().getReason(), "no message"))));
-        }
-        return Optional.empty();
-    }
-
-    /** Why the container has ended before is more helpful than the back-off message of the kubelet. */
-    private static String cause(Pod pod, ContainerStatus status) {
-        return Optional.ofNullable(status.getLastState())
-                .map(ContainerState::getTerminated)
-                .flatMap(ended -> ExitCause.of(pod, status.getName(), ended))
-                .map(NodeCondition::tail)
-                .orElseGet(() -> Optional.ofNullable(status.getState().getWaiting())
-                        .map(waiting -> or(waiting.getMessage(), "no message"))
-                        .orElse("no message"));
+        Optional<ContainerStateTerminated> ended = STUCK.contains(waitsFor) || hasFailedToStart(pod, status)
+                ? last
+                : Optional.ofNullable(state.getTerminated())
+                        .filter(end -> end.getExitCode() != null && end.getExitCode() != 0);
+        return ended.map(end -> new ExitCause(pod, status.getName(), end).text());
     }
 
     private static boolean runs(Pod pod) {
@@ -310,17 +292,5 @@ public record NodeCondition(State state, String message) {
 
     private static String or(String text, String otherwise) {
         return text == null || text.isBlank() ? otherwise : text.strip();
-    }
-
-    private static String cut(String text) {
-        String line = text.strip().replaceAll("\\s+", " ");
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST - 3) + "...";
-    }
-
-    /** If a log ends with a failure, the last lines contain the cause. */
-    private static String tail(String log) {
-        String line = log.strip().replaceAll("\\s+", " ");
-        int room = LONGEST - 100;
-        return line.length() <= room ? line : "..." + line.substring(line.length() - room);
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.kubernetes.ShortText;
 import java.time.Instant;
 
 /**
@@ -13,8 +14,7 @@ public record ObjectEvent(String reason, String message, boolean warning, Instan
     private static final int LONGEST = 400;
 
     public ObjectEvent {
-        String line = message.strip().replaceAll("\\s+", " ");
-        message = line.length() <= LONGEST ? line : line.substring(0, LONGEST - 3) + "...";
+        message = ShortText.of(message, LONGEST);
     }
 
     /** The reason and the message. */

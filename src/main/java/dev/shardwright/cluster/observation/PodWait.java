@@ -117,7 +117,7 @@ public record PodWait(Cause cause, String message, Instant until) {
                 .toList();
         return events.isEmpty() || "Bound".equals(phase)
                 ? Optional.empty()
-                : Optional.of("claim " + name + " has no volume: " + quote(events));
+                : Optional.of(Advice.after("claim " + name + " has no volume: " + quote(events)));
     }
 
     private static Optional<PodWait> warnings(List<ObjectEvent> all, Instant until) {
@@ -125,10 +125,14 @@ public record PodWait(Cause cause, String message, Instant until) {
         boolean volume = events.stream().anyMatch(event -> OF_VOLUMES.contains(event.reason()));
         return events.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PodWait(volume ? Cause.VOLUME : Cause.CONTAINERS, quote(events), until));
+                : Optional.of(new PodWait(volume ? Cause.VOLUME : Cause.CONTAINERS, Advice.after(quote(events)), until));
     }
 
     private static String quote(List<ObjectEvent> events) {
-        return events.stream().map(ObjectEvent::text).collect(Collectors.joining("; "));
+        // An event that is not a warning only says that Kubernetes waits.
+        return events.stream()
+                .sorted(Comparator.comparing(event -> !event.warning()))
+                .map(ObjectEvent::text)
+                .collect(Collectors.joining("; "));
     }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The shard copy that a cluster waits for, and why it does not move. Elasticsearch is asked only about a copy that has waited
- * for a minute, and then once a minute. Not thread-safe.
+ * The shard copy that a cluster waits for, and why it does not move. Elasticsearch is asked at once about a missing
+ * primary shard, about another copy after it has waited for a minute, and then once a minute. Not thread-safe.
  */
 final class WaitingShard {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -32,8 +32,10 @@ final class WaitingShard {
         if (!copy.equals(waiting)) {
             waiting = copy;
             explanation = Optional.empty();
-            due = details.at().plus(INTERVAL);
-        } else if (copy.isPresent() && !details.at().isBefore(due)) {
+            boolean isMissing = copy.filter(c -> c.primary() && c.node().isEmpty()).isPresent();
+            due = isMissing ? details.at() : details.at().plus(INTERVAL);
+        }
+        if (copy.isPresent() && !details.at().isBefore(due)) {
             due = details.at().plus(INTERVAL);
             api.explain(copy.get())
                     .asOptional()

@@ -55,7 +55,8 @@ final class HealthRule {
                 .toList();
         if (!waiting.isEmpty()) {
             return Optional.of("the cluster is yellow: waits for a replica of " + RemovalRules.describe(waiting)
-                    + " to be assigned (see GET _cluster/allocation/explain)");
+                    + " to be assigned" + explanation(s) + ". If only the restart can correct this, set"
+                    + " update.ignoreRules: [ClusterNotHealthy]");
         }
         // Health and shards were read one after the other, so both must say that no primary is missing.
         boolean red = s.facts()
@@ -83,6 +84,13 @@ final class HealthRule {
                 .findFirst()
                 .map(copy -> ": no node has the role " + String.join(" or ", missingTiers(copy, s)) + ", which "
                         + copy.index() + " needs. Add it to the roles of a pool")
+                .orElseGet(() -> explanation(s));
+    }
+
+    private static String explanation(PlanContext s) {
+        return s.facts()
+                .flatMap(Known::explanation)
+                .map(explanation -> ": " + explanation.text())
                 .orElse(" (see GET _cluster/allocation/explain)");
     }
 

@@ -5,10 +5,15 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.MaxMapCount;
+import dev.shardwright.cluster.observation.Advice;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PodWait;
+import dev.shardwright.cluster.observation.WaitingCause;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortText;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -21,9 +26,7 @@ final class NodeMessages {
     /** What the node itself waits for, or why it fails. */
     static String of(NodeView node, PlanContext s) {
         if (node.is(Create)) {
-            return refusal(node, s)
-                    .map(f -> f.message() + privileged(f.message(), s))
-                    .orElse("");
+            return refusal(node, s).map(f -> refused(f.message(), s)).orElse("");
         }
         if (node.is(Keep) && s.cluster().getSpec().hibernate() && node.pod().isEmpty()) {
             return "stopped: spec.hibernate is true, and its volume is kept";
@@ -34,11 +37,17 @@ final class NodeMessages {
         }
         return reloadsSecureSettings(node, s)
                 ? "reloads the changed secure settings"
-                : join(
-                        node.condition().message(),
-                        node.pod()
-                                .map(pod -> PodWait.describe(pod, s.seen(), s.now()))
-                                .orElse(""));
+                : ofPod(node, s);
+    }
+
+    /** If a claim has no volume, the message of the scheduler is only a consequence. */
+    private static String ofPod(NodeView node, PlanContext s) {
+        String wait = node.pod()
+                .map(pod -> PodWait.describe(pod, s.seen(), s.now()))
+                .orElse("");
+        return node.condition().state() == State.Scheduling
+                ? join(wait, node.condition().message())
+                : join(node.condition().message(), wait);
     }
 
     private static String unready(Shutdowns.Entry shutdown) {
@@ -48,7 +57,7 @@ final class NodeMessages {
         String reason = shutdown.reason();
         return "is not ready because another client has registered its shutdown (type "
                 + shutdown.type().toLowerCase(Locale.ROOT) + ", reason \""
-                + reason.substring(0, Math.min(reason.length(), LONGEST_REASON))
+                + ShortText.of(reason, LONGEST_REASON)
                 + "\"). When the registration is no longer needed, remove it: DELETE /_nodes/" + shutdown.nodeId()
                 + "/shutdown";
     }
@@ -84,6 +93,14 @@ final class NodeMessages {
         };
     }
 
+    /** What the plan says about a node, with what the node itself says. Why it does not start comes first. */
+    static String withOwn(String planned, NodeView node, PlanContext s) {
+        boolean isDown = node.condition().state() == State.Failing
+                || node.condition().state() == State.Scheduling
+                || node.pod().filter(NodeCondition::hasFailingContainer).isPresent();
+        return isDown ? join(of(node, s), planned) : join(planned, of(node, s));
+    }
+
     static String join(String first, String second) {
         return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
     }
@@ -94,12 +111,15 @@ final class NodeMessages {
                 .get(Names.statefulSet(s.cluster().getMetadata().getName(), node.pool())));
     }
 
-    private static String privileged(String message, PlanContext s) {
+    private static String refused(String event, PlanContext s) {
+        String cause = WaitingCause.ofCreation(event);
         boolean privileged = s.cluster().getSpec().kernel().maxMapCount().mode() == MaxMapCount.Mode.InitContainer;
-        return message.contains("PodSecurity") && privileged
-                ? "; this namespace forbids the privileged init container: set spec.kernel.maxMapCount.mode to"
-                        + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts"
-                : "";
+        return cause.contains("PodSecurity") && privileged
+                ? Advice.join(
+                        cause,
+                        "This namespace forbids the privileged init container: set spec.kernel.maxMapCount.mode to"
+                                + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts")
+                : Advice.after(cause);
     }
 
     private static String otherImage(NodeView node, PlanContext s) {

@@ -57,14 +57,13 @@ final class NodePlanner {
                 return remember(new NodePlan(
                         node,
                         Optional.of(rule),
-                        NodeMessages.join(
-                                NodeMessages.reason(node, context) + blocker.get(), NodeMessages.of(node, context))));
+                        NodeMessages.withOwn(NodeMessages.reason(node, context) + blocker.get(), node, context)));
             }
         }
         return remember(new NodePlan(
                 node,
                 Optional.empty(),
-                NodeMessages.join(NodeMessages.step(node, context), NodeMessages.of(node, context))));
+                NodeMessages.withOwn(NodeMessages.step(node, context), node, context)));
     }
 
     private NodePlan remember(NodePlan plan) {

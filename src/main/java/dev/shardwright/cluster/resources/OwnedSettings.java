@@ -64,7 +64,10 @@ public final class OwnedSettings {
         KEYS.put("transport.host", "nodes listen on all addresses of their pod");
         KEYS.put("transport.bind_host", "nodes listen on all addresses of their pod");
         KEYS.put("readiness.port", "the readiness probe uses it");
-        KEYS.put("xpack.security.enabled", "security is always on");
+        KEYS.put(
+                "xpack.security.enabled",
+                "security is always on (for requests without a password, set xpack.security.authc.anonymous.roles;"
+                        + " for plain HTTP, set http.tls.disabled)");
         KEYS.put("xpack.security.authc.reserved_realm.enabled", "users come from the file realm; use auth.users");
         KEYS.put(CLIENT_AUTHENTICATION, "use http.tls.clientAuthentication");
         KEYS.put("xpack.security.http.ssl.certificate_authorities", "use http.tls.clientCAs");
@@ -116,7 +119,6 @@ public final class OwnedSettings {
 
     /** The values that the operator writes to the elasticsearch.yml of a pool. */
     static Map<String, Object> values(ElasticCluster cluster, NodePool pool) {
-        String name = cluster.getMetadata().getName();
         ElasticClusterSpec spec = cluster.getSpec();
         Map<String, Object> owned = new TreeMap<>();
         owned.put("cluster.name", cluster.clusterName());
@@ -129,9 +131,9 @@ public final class OwnedSettings {
         owned.put("network.publish_host", "${POD_IP}");
         owned.put("http.port", Names.HTTP_PORT);
         owned.put("transport.port", Names.TRANSPORT_PORT);
-        owned.put(
-                "discovery.seed_hosts",
-                Names.nodesService(name) + "." + cluster.getMetadata().getNamespace() + ".svc");
+        if (!SeedHosts.areInFile(pool)) {
+            owned.put("discovery.seed_hosts", SeedHosts.address(cluster));
+        }
         if (ReadinessPort.exists(spec.version())) {
             owned.put("readiness.port", Names.READINESS_PORT);
         }

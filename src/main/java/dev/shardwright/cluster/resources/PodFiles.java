@@ -5,6 +5,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The files that the operator adds to the pods of a pool. They are annotations of the pod template, and a volume of the
@@ -25,6 +27,9 @@ public final class PodFiles {
     public static final int MOST_KIBIBYTES = 224;
 
     private static final String SETTINGS = "elasticsearch.yml";
+    private static final String HEAP = "heap.options";
+    private static final Pattern LARGEST_HEAP = Pattern.compile("-Xmx(\\d+)m");
+    private static final Pattern INDEX_SETTING = Pattern.compile("(?m)^\"(index\\.[^\"]*)\": ");
     private static final String PREPARE = PodScript.read("prepare.sh");
     private static final String PLUGINS = PodScript.read("install-plugins.sh");
     private static final String READY = PodScript.read("ready.sh");
@@ -38,8 +43,14 @@ public final class PodFiles {
         SortedMap<String, String> files = new TreeMap<>();
         files.put(SETTINGS, ElasticsearchYml.of(cluster, pool));
         long heap = Heap.mebibytes(pool).orElseThrow(() -> new IllegalArgumentException("heap of " + pool.name()));
-        files.put("heap.options", "-Xms" + heap + "m\n-Xmx" + heap + "m\n");
+        files.put(HEAP, "-Xms" + heap + "m\n-Xmx" + heap + "m\n");
+        if (SeedHosts.areInFile(pool)) {
+            files.put(SeedHosts.FILE, SeedHosts.address(cluster) + "\n");
+        }
         files.put("prepare.sh", PREPARE);
+        if (cluster.getSpec().image() != null) {
+            files.put("version", cluster.getSpec().version());
+        }
         if (!cluster.getSpec().plugins().isEmpty()) {
             files.put("install-plugins.sh", PLUGINS);
         }
@@ -67,6 +78,27 @@ public final class PodFiles {
     /** The elasticsearch.yml of the nodes from a template; empty if it does not contain the files. */
     static Optional<String> settings(PodTemplateSpec template) {
         return Optional.ofNullable(template.getMetadata().getAnnotations()).map(a -> a.get(Labels.FILE + SETTINGS));
+    }
+
+    /** Whether this annotation of a pod has the heap or the settings, which the message about a failed start names. */
+    public static boolean explainsFailures(String annotation) {
+        return annotation.equals(Labels.FILE + HEAP) || annotation.equals(Labels.FILE + SETTINGS);
+    }
+
+    /** The heap of a pod, such as 512Mi; empty if it does not contain the files. */
+    public static Optional<String> heap(Pod pod) {
+        return Labels.annotation(pod, Labels.FILE + HEAP).stream()
+                .flatMap(options -> LARGEST_HEAP.matcher(options).results())
+                .map(found -> found.group(1) + "Mi")
+                .findFirst();
+    }
+
+    /** The names of the settings for indices in the elasticsearch.yml of a pod. */
+    public static List<String> indexSettings(Pod pod) {
+        return Labels.annotation(pod, Labels.FILE + SETTINGS).stream()
+                .flatMap(yml -> INDEX_SETTING.matcher(yml).results())
+                .map(found -> found.group(1))
+                .toList();
     }
 
     /** The cluster.name of the nodes from a template; empty if it does not contain the files. */

@@ -2,20 +2,24 @@ package dev.shardwright.cluster.status;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
+import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.kubernetes.ShortList;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Texts for conditions: what is wrong, and what the operator waits for. */
 final class ConditionMessages {
@@ -23,27 +27,45 @@ final class ConditionMessages {
 
     private ConditionMessages() {}
 
-    /** For example: 3 starting (a, b, c), 1 failing (d: container elasticsearch: ...). */
+    /** Nodes with a problem come first. For example: d: unknown setting [x]. Correct it; a, b: starting. */
     static String of(List<NodePlan> nodes) {
-        TreeMap<State, List<NodePlan>> byState =
-                nodes.stream().collect(groupingBy(NodePlan::state, TreeMap::new, Collectors.toList()));
-        return byState.entrySet().stream()
-                .map(e -> e.getValue().size() + " " + e.getKey().name().toLowerCase(Locale.ROOT) + " ("
-                        + ShortList.of(
-                                e.getValue().stream().map(ConditionMessages::of).toList(), MOST_NODES)
-                        + ")")
-                .collect(joining(", "));
+        Collection<List<NodePlan>> groups = nodes.stream()
+                .sorted(Comparator.comparing(node -> !fails(node)))
+                .collect(groupingBy(node -> text(node).replace(node.node(), ""), LinkedHashMap::new, toList()))
+                .values();
+        int left = groups.stream().skip(MOST_NODES).mapToInt(List::size).sum();
+        return groups.stream()
+                        .limit(MOST_NODES)
+                        .map(group -> ShortList.of(group.stream().map(NodePlan::node).toList(), MOST_NODES) + ": "
+                                + text(group.getFirst()))
+                        .collect(joining("; "))
+                + (left > 0 ? "; " + left + " more in status.plan" : "");
     }
 
-    /** The nodes that are not in the cluster, to be added to another message; empty if there are none. */
-    static String missing(ReconcileResult report) {
-        return report.missing().isEmpty() ? "" : "; nodes: " + of(report.missing());
+    /** Whether a text of {@link #of(List)} is about this node. */
+    static boolean names(String message, NodePlan node) {
+        return Stream.of(": ", ", ", " and ").anyMatch(next -> message.contains(node.node() + next));
+    }
+
+    /** A message about the cluster with the nodes that are not in it. In a cluster that has formed, they are the cause. */
+    static String withMissing(ReconcileResult report, String message) {
+        if (report.missing().isEmpty()) {
+            return message;
+        }
+        return report.plan().bootstrap().state() == BootstrapStatus.State.Complete
+                        || report.missing().stream().anyMatch(ConditionMessages::fails)
+                ? of(report.missing()) + "; " + message
+                : message.replaceAll("\\.$", "") + "; " + of(report.missing());
     }
 
     /** Nodes that are in the cluster, but whose pods do not become ready. */
     static String unready(List<NodePlan> nodes, ReconcileResult report) {
         return "Elasticsearch lists these nodes, but their pods do not become ready: "
-                + ShortList.of(nodes.stream().map(ConditionMessages::of).toList(), MOST_NODES)
+                + ShortList.of(
+                        nodes.stream()
+                                .map(node -> node.message().isEmpty() ? node.node() : node.node() + ": " + node.message())
+                                .toList(),
+                        MOST_NODES)
                 + report.seen()
                         .elasticsearch()
                         .stepFailure()
@@ -76,17 +98,33 @@ final class ConditionMessages {
         ClusterHealth health = known.health();
         return switch (health.status()) {
             case GREEN -> "green: all shards are assigned";
-            case YELLOW ->
-                "yellow: all primary shards are assigned, " + health.unassignedShards() + " replicas are not ("
-                        + health.initializingShards() + " initializing); no data is lost, but if another node"
-                        + " fails, data may become unavailable";
+            case YELLOW -> "yellow: all data is available, but " + missingReplicas(health);
             case RED ->
                 health.lacksShards()
-                        ? "red: primary shards are missing (" + health.unassignedShards() + " shards unassigned, "
-                                + health.initializingShards() + " initializing): see GET _cluster/allocation/explain"
+                        ? "red: " + missingPrimaries(known)
                         : "red: Elasticsearch is recovering the cluster state after an election; no shard is known"
                                 + " to be missing";
         };
+    }
+
+    private static String missingReplicas(ClusterHealth health) {
+        if (health.unassignedShards() == 0) {
+            return count(health.initializingShards(), "shard copy is", "shard copies are") + " still starting";
+        }
+        return count(health.unassignedShards(), "replica is", "replicas are") + " not assigned"
+                + (health.numberOfDataNodes() == 1 ? ", because a replica needs a second data node" : "");
+    }
+
+    private static String missingPrimaries(Known known) {
+        String missing = "primary shards are missing (" + known.health().unassignedShards() + " unassigned, "
+                + known.health().initializingShards() + " starting)";
+        return known.explanation()
+                .map(explanation -> explanation.text() + "; " + missing)
+                .orElse(missing + ": see GET _cluster/allocation/explain");
+    }
+
+    private static String count(long number, String one, String several) {
+        return number + " " + (number == 1 ? one : several);
     }
 
     /** Why Elasticsearch refuses writes, and what to do; empty if it does not. */
@@ -104,7 +142,24 @@ final class ConditionMessages {
                         + " watermark");
     }
 
-    private static String of(NodePlan node) {
-        return node.message().isEmpty() ? node.node() : node.node() + ": " + node.message();
+    static boolean fails(NodePlan node) {
+        return node.state() == State.Failing
+                || node.view().pod().filter(NodeCondition::hasFailingContainer).isPresent();
+    }
+
+    private static String text(NodePlan node) {
+        if (!node.message().isEmpty()) {
+            return node.message();
+        }
+        return switch (node.state()) {
+            case Absent -> "no pod yet";
+            case Scheduling -> "waiting for a host";
+            case Starting -> "starting";
+            case Joining -> "running, but not ready yet";
+            case Unready -> "another container is not ready";
+            case Member -> "in the cluster";
+            case Failing -> "failing";
+            case Leaving -> "stopping";
+        };
     }
 }

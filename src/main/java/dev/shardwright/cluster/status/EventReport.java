@@ -57,7 +57,8 @@ public final class EventReport {
         for (Condition condition : after) {
             Optional<Condition> earlier = Conditions.find(before, condition.getType());
             boolean same = earlier.filter(e -> e.getStatus().equals(condition.getStatus())
-                            && e.getReason().equals(condition.getReason()))
+                            && e.getReason().equals(condition.getReason())
+                            && type(e) == type(condition))
                     .isPresent();
             if (!same && needsEvent(condition, earlier)) {
                 changed.add(condition);
@@ -71,7 +72,8 @@ public final class EventReport {
             case Ready ->
                 condition.getStatus().equals("True")
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent()
-                        || ConditionReason.HealthRed.isOf(condition);
+                        || ConditionReason.HealthRed.isOf(condition)
+                        || (earlier.filter(PlannedChange::isItsCondition).isPresent() && !isRequested(condition));
             case Stalled ->
                 condition.getStatus().equals("True")
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent();
@@ -81,14 +83,22 @@ public final class EventReport {
         };
     }
 
-    private static EventWriter.Type type(Condition condition) {
+    static EventWriter.Type type(Condition condition) {
         boolean isTrue = condition.getStatus().equals("True");
         boolean bad =
                 switch (ConditionType.valueOf(condition.getType())) {
                     case Stalled, CapacityAtRisk, Overridden -> isTrue;
-                    case Ready, CredentialsValid, CredentialsSound, Reconciling, Upgradeable -> !isTrue;
+                    case Ready -> !isTrue && !isRequested(condition);
+                    case CredentialsValid, CredentialsSound, Reconciling, Upgradeable -> !isTrue;
                     case Bootstrapped -> false;
                 };
         return bad ? EventWriter.Type.Warning : EventWriter.Type.Normal;
+    }
+
+    /** Whether the cluster is not ready because of a change that the user has made. */
+    private static boolean isRequested(Condition ready) {
+        return PlannedChange.isItsCondition(ready)
+                || ConditionReason.Hibernating.isOf(ready)
+                || ConditionReason.Hibernated.isOf(ready);
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.PodWait;
 import dev.shardwright.cluster.observation.PodWait.Cause;
@@ -22,9 +23,9 @@ final class KubernetesWaits {
     private static final int MOST_VOLUMES = 3;
 
     private static final String OTHER_CLASS =
-            "A claim has no volume: check the storage driver and the StorageClass. To use another"
+            "Check the storage driver and the StorageClass. To use another"
                     + " storageClassName or a smaller size, give the pool another name; if the cluster has not formed yet, delete"
-                    + " this resource and its volume claims, and apply it again. ";
+                    + " this resource and its volume claims, and apply it again";
 
     private KubernetesWaits() {}
 
@@ -62,7 +63,7 @@ final class KubernetesWaits {
         return waitOf(report, node).isPresent()
                 && report.reportedStall()
                         .filter(ConditionReason.NodesFailing::isOf)
-                        .filter(stall -> stall.getMessage().contains(node.node() + ": "))
+                        .filter(stall -> ConditionMessages.names(stall.getMessage(), node))
                         .isEmpty();
     }
 
@@ -103,8 +104,9 @@ final class KubernetesWaits {
                     case VOLUME ->
                         new Problem(
                                 ConditionReason.VolumeUnavailable,
-                                (nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume) ? OTHER_CLASS : "")
-                                        + message);
+                                nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume)
+                                        ? Advice.join(message, OTHER_CLASS)
+                                        : message);
                 });
     }
 
@@ -127,9 +129,10 @@ final class KubernetesWaits {
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         ConditionReason.VolumeResizeFailed,
-                        "volumes do not grow. Correct the cause, or set storage.size back. If the driver enlarges only"
-                                + " volumes that no pod uses, set hibernate: true until this condition is False. "
-                                + describe(failed)));
+                        Advice.join(
+                                "volumes do not grow: " + describe(failed),
+                                "Correct the cause, or set storage.size back. If the driver enlarges only volumes that"
+                                        + " no pod uses, set hibernate: true until this condition is False")));
     }
 
     /** A node whose lost volume the operator is going to replace needs no user. */

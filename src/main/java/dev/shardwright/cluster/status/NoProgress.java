@@ -22,12 +22,12 @@ final class NoProgress {
     /** So that the status says it before a quarter of an hour has passed. */
     static final Duration LIMIT = Duration.ofMinutes(14);
 
-    private static final String BEGINNING = "no progress for " + LIMIT.toMinutes() + " minutes: ";
+    private static final String DURATION = "no progress for " + LIMIT.toMinutes() + " minutes";
 
     private NoProgress() {}
 
     static boolean isItsCondition(Condition stalled) {
-        return stalled.getMessage().startsWith(BEGINNING);
+        return stalled.getMessage().contains(DURATION);
     }
 
     static Optional<Problem> of(ReconcileResult report) {
@@ -65,12 +65,13 @@ final class NoProgress {
                     .map(NoProgress::withoutAnswer)
                     .ifPresent(parts::add);
         }
+        if (Progress.waitsForShards(report)) {
+            parts.add(explanation(report)
+                    .map(AllocationExplanation::text)
+                    .orElse("shards are not assigned: see GET _cluster/allocation/explain"));
+        }
         if (report.isRed()) {
             parts.add("the cluster is red");
-        }
-        if (Progress.waitsForShards(report)) {
-            parts.add(
-                    explanation(report).map(AllocationExplanation::text).orElse("see GET _cluster/allocation/explain"));
         }
         report.missing().stream().findFirst().map(NoProgress::whereToLook).ifPresent(parts::add);
         if (reconciling.getStatus().equals("True")) {
@@ -79,9 +80,11 @@ final class NoProgress {
         if (parts.isEmpty()) {
             parts.add(ReadyCondition.of(report).getMessage());
         }
+        // A long message loses its end, and must still be recognized.
+        parts.add(1, DURATION);
         return new Problem(
                 isAboutShards(report) ? ConditionReason.ShardsNotAllocated : ConditionReason.NoProgress,
-                BEGINNING + String.join("; ", parts));
+                String.join("; ", parts));
     }
 
     /** If a node is missing, its shards are only a consequence. */

@@ -5,12 +5,22 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
+import java.util.Set;
 
 /** Ready: every node in the spec is in the cluster, and the cluster answers and is not red. */
 final class ReadyCondition {
+    /** The failures of requests to a node that stops or starts. */
+    private static final Set<FailureKind> WHILE_STARTING = Set.of(
+            FailureKind.NO_ENDPOINT,
+            FailureKind.UNREACHABLE,
+            FailureKind.TIMED_OUT,
+            FailureKind.NO_MASTER,
+            FailureKind.UNAVAILABLE);
+
     private ReadyCondition() {}
 
     static Condition of(ReconcileResult report) {
@@ -23,7 +33,7 @@ final class ReadyCondition {
             return condition(
                     report,
                     ConditionReason.NotFormed,
-                    report.plan().bootstrap().message() + ConditionMessages.missing(report));
+                    ConditionMessages.withMissing(report, report.plan().bootstrap().message()));
         }
         if (report.hibernates()) {
             return condition(
@@ -36,38 +46,56 @@ final class ReadyCondition {
             return condition(report, ConditionReason.TakingOver, TakeoverProgress.of(report));
         }
         if (facts.isEmpty()) {
-            Optional<PollFailure> pollFailure = report.seen().elasticsearch().pollFailure();
-            return condition(
-                    report,
-                    pollFailure.map(ReadyCondition::reason).orElse(ConditionReason.WaitingForElasticsearch),
-                    pollFailure.map(ConditionMessages::of).orElse("the operator has no answer from Elasticsearch yet")
-                            + ConditionMessages.missing(report));
+            return withoutAnswer(report);
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
-            ConditionReason reason =
-                    facts.get().health().lacksShards() ? ConditionReason.HealthRed : ConditionReason.StateNotRecovered;
-            return condition(report, reason, ConditionMessages.of(facts.get()) + absent(report));
+            return red(report, facts.get());
         }
         if (!report.missing().isEmpty()) {
             return condition(
                     report,
                     ConditionReason.NodesMissing,
-                    report.members() + " of " + report.wanted() + " nodes are in the cluster; "
-                            + ConditionMessages.of(report.missing()) + "; health " + ConditionMessages.of(facts.get()));
+                    (PlannedChange.explains(report) ? PlannedChange.BEGINNING : "")
+                            + ConditionMessages.of(report.missing()) + "; " + report.members() + " of "
+                            + report.wanted() + " nodes are in the cluster; health " + ConditionMessages.of(facts.get()));
         }
         return condition(
                 report,
                 ConditionReason.AllNodesReady,
-                "all " + report.wanted() + " nodes are in the cluster; " + ConditionMessages.of(facts.get())
+                (report.wanted() == 1 ? "the node is" : "all " + report.wanted() + " nodes are") + " in the cluster; "
+                        + ConditionMessages.of(facts.get())
                         + ConditionMessages.blockedWrites(facts.get())
                                 .map(why -> "; Elasticsearch refuses writes: see the condition Stalled")
                                 .orElse(""));
     }
 
-    private static String absent(ReconcileResult report) {
-        return report.missing().isEmpty()
-                ? ""
-                : "; nodes not in the cluster: " + ConditionMessages.of(report.missing());
+    private static Condition withoutAnswer(ReconcileResult report) {
+        Optional<PollFailure> failure = report.seen().elasticsearch().pollFailure();
+        if (failure.map(f -> WHILE_STARTING.contains(f.problem())).orElse(true) && PlannedChange.explainsOutage(report)) {
+            return downtime(report, "the cluster does not answer");
+        }
+        String why = failure.map(ConditionMessages::of).orElse("the operator has no answer from Elasticsearch yet");
+        return condition(
+                report,
+                failure.map(ReadyCondition::reason).orElse(ConditionReason.WaitingForElasticsearch),
+                ConditionMessages.withMissing(report, why));
+    }
+
+    private static Condition red(ReconcileResult report, Known facts) {
+        if (PlannedChange.explainsOutage(report)) {
+            return downtime(report, "some shards are not available");
+        }
+        ConditionReason reason =
+                facts.health().lacksShards() ? ConditionReason.HealthRed : ConditionReason.StateNotRecovered;
+        return condition(report, reason, ConditionMessages.withMissing(report, ConditionMessages.of(facts)));
+    }
+
+    private static Condition downtime(ReconcileResult report, String effect) {
+        String cause = report.missing().isEmpty()
+                ? "the nodes have started and open their shards"
+                : ConditionMessages.of(report.missing());
+        return condition(
+                report, ConditionReason.PlannedDowntime, PlannedChange.BEGINNING + cause + "; meanwhile, " + effect);
     }
 
     private static ConditionReason reason(PollFailure pollFailure) {

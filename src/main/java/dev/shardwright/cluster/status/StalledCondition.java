@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Stalled: there is a problem that waiting does not solve, and a user must do something. */
@@ -128,6 +129,11 @@ final class StalledCondition {
         if (!unready.isEmpty()) {
             return problem(ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report));
         }
+        Optional<AllocationExplanation> failed =
+                report.facts().flatMap(Known::explanation).filter(AllocationExplanation::hasGivenUp);
+        if (failed.isPresent() && report.missing().isEmpty() && Progress.waitsForShards(report)) {
+            return problem(ConditionReason.ShardsNotAllocated, withBlockedRestart(failed.get().text(), report));
+        }
         if (isRedWithoutHotTier(report)) {
             return problem(
                     ConditionReason.HotTierMissing,
@@ -172,8 +178,20 @@ final class StalledCondition {
                 ? created(report.cluster()).map(at -> at.plus(INSPECTION)).stream()
                 : Stream.empty();
         Stream<Instant> unready = report.unreadySince().values().stream().map(since -> since.plus(READINESS));
-        return Stream.of(inspection, unready, KubernetesWaits.deadlines(report), NoProgress.deadline(report).stream())
+        return Stream.of(
+                        inspection,
+                        unready,
+                        KubernetesWaits.deadlines(report),
+                        NoProgress.deadline(report).stream(),
+                        PlannedChange.deadline(report).stream())
                 .flatMap(moments -> moments);
+    }
+
+    private static String withBlockedRestart(String cause, ReconcileResult report) {
+        return Progress.isBlocked(report, Set.of(NodeRule.ClusterNotHealthy))
+                ? cause + ". Restarts wait for this shard. If only a restart can correct it, set"
+                        + " spec.update.ignoreRules: [ClusterNotHealthy]"
+                : cause;
     }
 
     private static Optional<Problem> problem(ConditionReason reason, String message) {

@@ -62,6 +62,7 @@ public final class StatusPace {
                 condition.getType(),
                 condition.getStatus(),
                 condition.getReason(),
+                String.valueOf(PlannedChange.isItsCondition(condition)),
                 isStalled ? condition.getMessage() : null);
     }
 

@@ -193,8 +193,7 @@ public final class StatusReport {
                     : reconciling(
                             report,
                             ConditionReason.ChangesPending,
-                            "the nodes match the spec; the operator now removes its temporary settings from"
-                                    + " Elasticsearch, such as allocation filters and voting exclusions"
+                            "the nodes match the spec; the operator makes a last check of the cluster"
                                     + report.seen()
                                             .elasticsearch()
                                             .stepFailure()
@@ -238,13 +237,13 @@ public final class StatusReport {
             return report.isHibernated() ? Optional.empty() : Optional.of("the pods are being stopped");
         }
         if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
-            return Optional.of(report.plan().bootstrap().message() + ConditionMessages.missing(report));
+            return Optional.of(ConditionMessages.withMissing(report, report.plan().bootstrap().message()));
         }
         if (report.plan().takesOver()) {
             return Optional.of(TakeoverProgress.of(report));
         }
         if (!report.missing().isEmpty()) {
-            return Optional.of("nodes: " + ConditionMessages.of(report.missing()));
+            return Optional.of(ConditionMessages.of(report.missing()));
         }
         if (report.facts().isEmpty()) {
             return report.seen().elasticsearch().pollFailure().map(ConditionMessages::of);

@@ -1,6 +1,7 @@
 package dev.shardwright.elasticsearch.answer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.kubernetes.ShortText;
 import java.util.Optional;
 
 /** Prepares texts of other servers for messages. */
@@ -11,8 +12,7 @@ public final class PlainText {
 
     /** The text in one line, without control characters, of at most 1,000 characters. */
     public static String of(String text) {
-        String line = text.replaceAll("[\\p{C}\\u2028\\u2029\\s]+", " ").strip();
-        return line.length() <= LIMIT ? line : line.substring(0, LIMIT - 1) + "…";
+        return ShortText.of(text, LIMIT);
     }
 
     /** The text in this form; empty if there is none. */

@@ -1,8 +1,12 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.cluster.observation.Advice;
+import dev.shardwright.cluster.observation.ExitCause;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.elasticsearch.answer.JavaError;
 import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateRunning;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds out why a pod of Kibana is not ready, and whether waiting helps. */
@@ -91,22 +96,27 @@ record PodProblem(Pod pod, Instant now) {
                     KibanaReason.OOMKilled,
                     "Kibana needed more memory than its limit (OOMKilled): increase resources.limits.memory");
         }
-        String log = Objects.requireNonNullElse(ended.getMessage(), "").strip().replaceAll("\\s+", " ");
+        String log = Objects.requireNonNullElse(ended.getMessage(), "");
+        if (container.equals(KibanaNames.CONTAINER) && log.contains("JavaScript heap out of memory")) {
+            return finding(
+                    KibanaReason.PodsFailing,
+                    "Kibana ran out of JavaScript heap. Increase resources.limits.memory, and --max-old-space-size if"
+                            + " NODE_OPTIONS has it");
+        }
         Matcher fatal = FATAL.matcher(log);
-        String cause = fatal.matches()
-                ? fatal.group(1).substring(0, Math.min(LONGEST, fatal.group(1).length()))
-                : log.substring(Math.max(0, log.length() - LONGEST));
-        return SETTING.matcher(cause).find()
-                ? new Finding(
-                        KibanaReason.ConfigRefused,
-                        "Kibana does not start with this configuration: " + cause
-                                + " Correct spec.config or secureSettings")
-                : finding(
-                        KibanaReason.PodsFailing,
-                        "container " + container + " ended with exit code " + ended.getExitCode() + ": "
-                                + (cause.isEmpty()
-                                        ? Objects.requireNonNullElse(ended.getReason(), "no message")
-                                        : cause));
+        String error = fatal.matches()
+                ? fatal.group(1).lines().filter(line -> !JavaError.isFrame(line)).collect(Collectors.joining(" "))
+                : log.lines().filter(SETTING.asPredicate()).findFirst().orElse("");
+        String cause = ShortText.of(error, LONGEST);
+        if (SETTING.matcher(error).find()) {
+            return new Finding(
+                    KibanaReason.ConfigRefused,
+                    Advice.join(
+                            "Kibana does not start with this configuration: " + cause,
+                            "Correct spec.config or secureSettings"));
+        }
+        ExitCause exit = new ExitCause(pod, container, ended);
+        return finding(KibanaReason.PodsFailing, cause.isEmpty() ? exit.text() : exit.withLog(cause));
     }
 
     /** The pod waits for a host or an image. */

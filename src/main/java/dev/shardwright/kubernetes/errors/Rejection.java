@@ -1,5 +1,6 @@
 package dev.shardwright.kubernetes.errors;
 
+import dev.shardwright.kubernetes.ShortText;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +60,6 @@ public final class Rejection {
                 ? e.getStatus().getMessage()
                 : String.valueOf(
                         e.getCode() <= 0 && e.getCause() != null ? e.getCause().getMessage() : e.getMessage());
-        String line = message.strip().replaceAll("\\s+", " ");
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST - 3) + "...";
+        return ShortText.of(message, LONGEST);
     }
 }

@@ -15,6 +15,12 @@ import org.junit.jupiter.api.Test;
 
 /** #780, ECK #3231, #8049: the status shows why a node does not start. */
 class NodeConditionTest {
+    private static final String PULL = ". Correct spec.version, spec.image or the podTemplate, or the access to the registry";
+    private static final String LOG =
+            ". The container ended with exit code 1: see kubectl logs es-data-0 -c elasticsearch --previous";
+    private static final String RAISE =
+            ". Raise it on the host, or set spec.kernel.maxMapCount.mode to InitContainer or DisableMmap";
+
     @Test
     void readyPodIsAMember() {
         assertCondition(pod().ready().build(), State.Member, "");
@@ -31,15 +37,15 @@ class NodeConditionTest {
         assertCondition(
                 pod().readyBesideBrokenHelper().build(),
                 State.Unready,
-                "container help: ImagePullBackOff: no such image");
+                "the image of container help cannot be pulled: no such image" + PULL);
         assertCondition(
                 pod().running().brokenHelper().build(),
                 State.Joining,
-                "container help: ImagePullBackOff: no such image");
+                "the image of container help cannot be pulled: no such image" + PULL);
         Pod neverRan = pod().waiting("CreateContainerConfigError", "no key", 0, null)
                 .helper()
                 .build();
-        assertCondition(neverRan, State.Failing, "container elasticsearch: CreateContainerConfigError: no key");
+        assertCondition(neverRan, State.Failing, "no key");
         assertThat(NodeCondition.everRan(neverRan)).isFalse();
     }
 
@@ -68,7 +74,8 @@ class NodeConditionTest {
         assertCondition(
                 pod,
                 State.Scheduling,
-                "no Kubernetes node fits: 0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules.");
+                "no Kubernetes node fits: 0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules."
+                        + " Add a host, or change spec.placement or the podTemplate");
         assertThat(NodeCondition.everRan(pod)).isFalse();
     }
 
@@ -79,7 +86,7 @@ class NodeConditionTest {
         assertCondition(
                 pod,
                 State.Failing,
-                "container elasticsearch: ImagePullBackOff: Back-off pulling image \"elastic:nope\"");
+                "the image of container elasticsearch cannot be pulled: ImagePullBackOff" + PULL);
         assertThat(NodeCondition.everRan(pod)).isFalse();
     }
 
@@ -95,8 +102,8 @@ class NodeConditionTest {
         NodeCondition condition = NodeCondition.of(pod);
         assertThat(condition.state()).isEqualTo(State.Failing);
         assertThat(condition.message())
-                .startsWith("container elasticsearch: CrashLoopBackOff: ...")
-                .endsWith("vm.max_map_count [65530] is too low, increase to at least [262144]")
+                .startsWith("a bootstrap check failed: max virtual memory areas")
+                .endsWith("vm.max_map_count [65530] is too low, increase to at least [262144]" + RAISE)
                 .doesNotContain("\n", "back-off 5m0s")
                 .hasSizeLessThanOrEqualTo(600);
         assertThat(NodeCondition.everRan(pod)).isTrue();
@@ -110,14 +117,12 @@ class NodeConditionTest {
                 pod().ended(1, "Error", "fatal exception while booting Elasticsearch: " + error + "\n")
                         .build(),
                 State.Failing,
-                "container elasticsearch ended with exit code 1: fatal exception while booting Elasticsearch: "
-                        + error);
+                error + LOG);
         assertCondition(
                 pod().ended(78, "Error", "node validation exception\nbootstrap check failure [1] of [1]: too low: \n")
                         .build(),
                 State.Failing,
-                "container elasticsearch ended with exit code 78: a bootstrap check failed: bootstrap check failure [1] of"
-                        + " [1]: too low");
+                "a bootstrap check failed: too low" + LOG.replace("code 1", "code 78"));
     }
 
     /** The container runs between two crashes. The cause is still reported during that time. */
@@ -137,8 +142,7 @@ class NodeConditionTest {
         assertCondition(
                 pod,
                 State.Joining,
-                "container elasticsearch: starts again; the last start ended with exit code 1: the index [ancient] is"
-                        + " too old");
+                "the index [ancient] is too old" + LOG);
         assertThat(NodeCondition.hasFailingContainer(pod)).isTrue();
 
         PodCondition ready = new PodConditionBuilder()
@@ -159,16 +163,48 @@ class NodeConditionTest {
         assertCondition(pod, State.Joining, "");
     }
 
+    /** Otherwise Stalled would end with each new attempt. */
+    @Test
+    void nodeThatStartsAgainAfterOomKilledStillFails() {
+        Pod pod = pod().running().build();
+        pod.getStatus()
+                .getContainerStatuses()
+                .getFirst()
+                .setLastState(new ContainerStateBuilder()
+                        .withNewTerminated()
+                        .withExitCode(137)
+                        .withReason("OOMKilled")
+                        .withStartedAt("2026-05-01T11:00:00Z")
+                        .withFinishedAt("2026-05-01T11:00:20Z")
+                        .endTerminated()
+                        .build());
+        assertThat(NodeCondition.hasFailingContainer(pod)).isTrue();
+    }
+
+    @Test
+    void pullErrorIsTheSameDuringItsBackOff() {
+        String error = "failed to pull and unpack image \"es:1\": failed to resolve reference \"es:1\": es:1: not found";
+        String message = "the image of container elasticsearch cannot be pulled: es:1: not found" + PULL;
+        assertCondition(
+                pod().waiting("ErrImagePull", "rpc error: code = NotFound desc = " + error, 0, null).build(),
+                State.Failing,
+                message);
+        assertCondition(
+                pod().waiting("ImagePullBackOff", "Back-off pulling image \"es:1\": ErrImagePull: " + error, 0, null).build(),
+                State.Failing,
+                message);
+    }
+
     @Test
     void crashLoopWithoutATerminationMessageReportsTheBackOff() {
         assertCondition(
                 pod().waiting("CrashLoopBackOff", "back-off 10s", 1, null).build(),
                 State.Failing,
-                "container elasticsearch: CrashLoopBackOff: back-off 10s");
+                "back-off 10s");
         assertCondition(
                 pod().waiting("CreateContainerConfigError", null, 0, null).build(),
                 State.Failing,
-                "container elasticsearch: CreateContainerConfigError: no message");
+                "CreateContainerConfigError");
     }
 
     @Test
@@ -183,12 +219,12 @@ class NodeConditionTest {
         assertCondition(
                 pod,
                 State.Failing,
-                "container prepare: CrashLoopBackOff: vm.max_map_count on Kubernetes node n1 is 65530");
+                "container prepare: vm.max_map_count on Kubernetes node n1 is 65530" + LOG.replace("elasticsearch", "prepare"));
         assertThat(NodeCondition.everRan(pod)).as("Elasticsearch itself").isFalse();
         assertCondition(
                 pod().prepared(1, "the volume is not writable").build(),
                 State.Failing,
-                "container prepare ended with exit code 1: the volume is not writable");
+                "container prepare: the volume is not writable" + LOG.replace("elasticsearch", "prepare"));
     }
 
     @Test
@@ -196,17 +232,17 @@ class NodeConditionTest {
         Pod pod =
                 pod().ended(1, "Error", "java stack ".repeat(200) + "the cause").build();
         assertThat(NodeCondition.of(pod).message())
-                .startsWith("container elasticsearch ended with exit code 1: ...")
-                .endsWith("the cause")
+                .startsWith("java stack")
+                .endsWith("the cause" + LOG)
                 .hasSizeLessThanOrEqualTo(600);
     }
 
     @Test
     void missingMessageIsNeverReportedAsNull() {
         assertCondition(
-                pod().ended(137, "Error", null).build(),
+                pod().ended(2, "Error", null).build(),
                 State.Failing,
-                "container elasticsearch ended with exit code 137: Error");
+                "Elasticsearch ended with exit code 2, and the end of its log does not say why. See kubectl logs es-data-0 -c elasticsearch --previous");
         assertThat(NodeCondition.of(pod().ended(137, null, null).build()).message())
                 .doesNotContain("null");
         assertThat(NodeCondition.of(pod().failed(null, null).build()).message()).doesNotContain("null");
@@ -215,16 +251,16 @@ class NodeConditionTest {
     @Test
     void oomKilledContainerReportsItsLimit() {
         String why =
-                "it needed more memory than its limit of 700Mi (OOMKilled): increase the limit, or reduce the heap";
+                "Elasticsearch needed more memory than its limit of 700Mi (OOMKilled). Increase the limit in nodePools[].resources, or reduce nodePools[].heap";
         String log = "ERROR: Elasticsearch died while starting up, with exit code 137";
         assertCondition(
                 pod().limitedTo("700Mi").ended(137, "OOMKilled", log).build(),
                 State.Failing,
-                "container elasticsearch ended with exit code 137: " + why);
+                why);
         assertCondition(
                 pod().limitedTo("700Mi").crashing(137, "OOMKilled", log).build(),
                 State.Failing,
-                "container elasticsearch: CrashLoopBackOff: " + why);
+                why);
     }
 
     private static String event(String level, String message, String more) {
@@ -250,8 +286,7 @@ class NodeConditionTest {
         assertCondition(
                 pod().crashing(78, "Error", log).build(),
                 State.Failing,
-                "container elasticsearch: CrashLoopBackOff: a bootstrap check failed: bootstrap check failure [1] of"
-                        + " [1]: " + CHECK);
+                "a bootstrap check failed: " + CHECK + RAISE);
     }
 
     /** Kubernetes has only the last 2,048 bytes. */
@@ -259,16 +294,14 @@ class NodeConditionTest {
     void failedBootstrapCheckIsNamedAsFarAsItIsKnown() {
         String cut = CHECK.substring(20) + "\", \"ecs.version\": \"1.2.0\",\"service.name\":\"ES_ECS\"}\n" + SHUTDOWN;
         assertThat(NodeCondition.of(pod().ended(78, "Error", cut).build()).message())
-                .isEqualTo("container elasticsearch ended with exit code 78: a bootstrap check failed: ..."
-                        + CHECK.substring(20));
+                .isEqualTo("a bootstrap check failed: …" + CHECK.substring(20) + RAISE);
         Pod silent = pod().ended(78, "Error", SHUTDOWN).build();
         assertThat(NodeCondition.of(silent).message())
-                .endsWith("a bootstrap check failed: kubectl logs "
-                        + silent.getMetadata().getName() + " -c elasticsearch --previous shows which one");
+                .isEqualTo("a bootstrap check failed" + LOG.replace("code 1", "code 78"));
     }
 
     @Test
-    void firstErrorOfTheLogIsTheCause() {
+    void exceptionOfTheLogIsTheCause() {
         String log = event("WARN", "a warning", "")
                 + event(
                         "ERROR",
@@ -279,12 +312,11 @@ class NodeConditionTest {
         assertCondition(
                 pod().ended(1, "Error", log).build(),
                 State.Failing,
-                "container elasticsearch ended with exit code 1: fatal exception while booting Elasticsearch: unknown"
-                        + " setting [x]");
+                "unknown setting [x]. Correct or remove it in spec.config or nodePools[].config. If it belongs to a plugin, add the plugin to spec.plugins");
         assertCondition(
                 pod().ended(1, "Error", SHUTDOWN).build(),
                 State.Failing,
-                "container elasticsearch ended with exit code 1: Error");
+                "Elasticsearch ended with exit code 1, and the end of its log does not say why. See kubectl logs es-data-0 -c elasticsearch --previous");
     }
 
     @Test

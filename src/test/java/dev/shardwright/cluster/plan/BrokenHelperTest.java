@@ -40,7 +40,7 @@ class BrokenHelperTest {
     void correctedSpecRollsOutOneNodeAtATimeWhenTheHelperOfEachIsBroken() {
         Scene scene = allBroken();
         assertThat(scene.node("es-data-2").state()).isEqualTo(State.Unready);
-        assertThat(scene.node("es-data-2").message()).contains("container help: ImagePullBackOff");
+        assertThat(scene.node("es-data-2").message()).contains("the image of container help cannot be pulled");
         assertThat(scene.changed().replaced()).containsExactly("es-data-2");
         assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.MaxUnavailableReached);
     }

@@ -11,7 +11,6 @@ class ElasticsearchYmlTest {
     void golden819() {
         assertThat(yml(Fixtures.cluster(), "data")).isEqualTo("""
                 "cluster.name": "es"
-                "discovery.seed_hosts": "es-nodes.ns.svc"
                 "http.port": 9200
                 "network.host": "0.0.0.0"
                 "network.publish_host": "${POD_IP}"
@@ -46,7 +45,6 @@ class ElasticsearchYmlTest {
         assertThat(yml(cluster, "master")).isEqualTo("""
                 "cluster.name": "es"
                 "cluster.routing.allocation.awareness.attributes": "zone"
-                "discovery.seed_hosts": "es-nodes.ns.svc"
                 "http.port": 9200
                 "network.host": "0.0.0.0"
                 "network.publish_host": "${POD_IP}"
@@ -100,6 +98,28 @@ class ElasticsearchYmlTest {
     @Test
     void neverHoldsTheBootstrapSetting() {
         assertThat(yml(Fixtures.cluster(), "master")).doesNotContain("initial_master_nodes");
+    }
+
+    /** With the setting, the only node of a cluster logs a warning every 30 seconds. */
+    @Test
+    void seedHostsAreASettingOnlyIfAMountHidesTheirFile() {
+        ElasticCluster cluster = Fixtures.cluster("""
+                version: 8.19.21
+                nodePools:
+                - {name: plain, replicas: 1, roles: [master, data], storage: {size: 1Gi}}
+                - name: mounted
+                  replicas: 1
+                  roles: [data]
+                  storage: {size: 1Gi}
+                  podTemplate: {spec: {containers: [{name: elasticsearch, volumeMounts: [
+                    {name: own, subPath: hosts, mountPath: /usr/share/elasticsearch/config/unicast_hosts.txt}]}]}}
+                """);
+        assertThat(yml(cluster, "plain")).doesNotContain("discovery");
+        assertThat(PodFiles.of(cluster, cluster.getSpec().nodePools().getFirst()))
+                .containsEntry("unicast_hosts.txt", "es-nodes.ns.svc\n");
+        assertThat(yml(cluster, "mounted")).contains("\"discovery.seed_hosts\": \"es-nodes.ns.svc\"");
+        assertThat(PodFiles.of(cluster, cluster.getSpec().nodePools().getLast()))
+                .doesNotContainKey("unicast_hosts.txt");
     }
 
     private static String yml(ElasticCluster cluster, String pool) {

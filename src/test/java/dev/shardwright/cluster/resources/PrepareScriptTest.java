@@ -63,16 +63,49 @@ class PrepareScriptTest {
         assertThat(Files.readSymbolicLink(config.resolve("users"))).hasToString("file-realm/users");
     }
 
-    /** The log configuration of the image is kept, also when the script runs again. */
+    /** The log configuration of the image stays as it is, and a user can mount another one in its place. */
     @Test
     void startupErrorsGoToTheTerminationLog() throws Exception {
         Files.writeString(root.resolve("usr/share/elasticsearch/config/log4j2.properties"), "status = error");
         run();
         run();
-        assertThat(config.resolve("log4j2.properties"))
+        assertThat(config.resolve("log4j2.properties")).hasContent("status = error");
+        assertThat(config.resolve(".shardwright/log4j2.properties"))
                 .content()
-                .startsWith("status = error\n")
                 .containsOnlyOnce("appender.termination.fileName = ${sys:es.logs.base_path}/termination-log\n");
+    }
+
+    @Test
+    void addressOfTheOtherNodesIsInAFile() throws Exception {
+        Files.writeString(root.resolve("mnt/shardwright/revision/unicast_hosts.txt"), "es-nodes.ns.svc\n");
+        run();
+        run();
+        assertThat(yml()).containsOnlyOnce("\ndiscovery.seed_providers: file\ndiscovery.seed_hosts: []\n");
+        assertThat(config.resolve("unicast_hosts.txt")).hasContent("es-nodes.ns.svc");
+    }
+
+    @Test
+    void nodeOfATakeoverStillFindsTheOthersAfterIt() throws Exception {
+        Files.writeString(root.resolve("mnt/shardwright/revision/unicast_hosts.txt"), "es-nodes.ns.svc\n");
+        Files.createDirectories(root.resolve("mnt/shardwright/seed-hosts"));
+        run();
+        assertThat(yml())
+                .containsOnlyOnce("discovery.seed_providers")
+                .containsOnlyOnce("discovery.seed_hosts")
+                .contains("\ndiscovery.seed_hosts: \"es-nodes.ns.svc\"\n");
+    }
+
+    @Test
+    void imageOfALaterMajorVersionDoesNotStartOnData() throws Exception {
+        Files.writeString(root.resolve("mnt/shardwright/revision/version"), "8.19.21");
+        Path lib = Files.createDirectories(root.resolve("usr/share/elasticsearch/lib"));
+        Files.createFile(lib.resolve("elasticsearch-core-9.5.3.jar"));
+        Files.createFile(lib.resolve("elasticsearch-9.5.3.jar"));
+        assertThat(run()).contains("empty");
+        state("_state/node-0.st");
+        assertThat(runFailing()).startsWith("spec.image has Elasticsearch 9.5.3, but spec.version is 8.19.21");
+        Files.writeString(root.resolve("mnt/shardwright/revision/version"), "9.0.0");
+        assertThat(run()).contains("present");
     }
 
     @Test

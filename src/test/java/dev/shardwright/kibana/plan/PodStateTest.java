@@ -58,6 +58,35 @@ class PodStateTest {
     }
 
     @Test
+    void causeAtTheEndOfALongErrorIsKept() {
+        String log = " FATAL  Error: Unable to complete saved object migrations: " + "step ".repeat(150)
+                + "the disk is full\\n    at migrate (/usr/share/kibana/migrator.js:12:3)\\n    at async Promise.all (<anonymous>)";
+        assertThat(pod("8.19.21", CRASHED.formatted(1, "Error", log)).problem())
+                .hasValueSatisfying(why -> assertThat(why.message())
+                        .contains(": Unable to complete saved object migrations", "the disk is full. ", "--previous")
+                        .doesNotContain("migrator.js"));
+    }
+
+    @Test
+    void framesAfterAnErrorAreLeftOut() {
+        String log = "Error: ENOENT: no such file or directory, open '/certs/ca.pem'"
+                + "\\n    at Object.openSync (node:fs:573:18)".repeat(20);
+        assertThat(pod("8.19.21", CRASHED.formatted(1, "Error", log)).problem())
+                .hasValueSatisfying(why ->
+                        assertThat(why.message()).contains("/certs/ca.pem").doesNotContain("openSync"));
+    }
+
+    @Test
+    void heapOfKibanaIsNamed() {
+        String log = "FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory"
+                + "\\n 1: 0xb83f50 node::Abort() [node]".repeat(20);
+        assertThat(pod("8.19.21", CRASHED.formatted(134, "Error", log)).problem())
+                .hasValueSatisfying(why -> assertThat(why.message())
+                        .contains("ran out of JavaScript heap. Increase resources.limits.memory")
+                        .doesNotContain("0xb83f50"));
+    }
+
+    @Test
     void twoVersionsNeverRunAtTheSameTime() {
         PodState old = pod("8.19.21", "status: {}");
         assertThat(rollout().mustStopFirst(V8, Optional.empty()))

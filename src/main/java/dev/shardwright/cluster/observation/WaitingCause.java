@@ -1,0 +1,46 @@
+package dev.shardwright.cluster.observation;
+
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortText;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Why Kubernetes does not create, schedule or start a pod: its message without the steps that led there, and what to do. */
+public final class WaitingCause {
+    private static final int LONGEST = 700;
+
+    private static final Pattern STEPS_OF_CREATION =
+            Pattern.compile("(?i)^create .*? failed error: (failed to create PVC \\S+ )?(\\w+ \"[^\"]*\" is forbidden: )?");
+    private static final Pattern STEPS_OF_PULL = Pattern.compile("Back-off pulling image \"[^\"]*\"(: )?|ErrImagePull: "
+            + "|rpc error: code = \\w+ desc = |failed to (pull and unpack image|resolve (reference|image)) ?(\"[^\"]*\")?: ");
+    private static final Pattern PREEMPTION = Pattern.compile("\\.? (no new claims to deallocate, )?preemption: .*");
+
+    private WaitingCause() {}
+
+    /** The cause in the event of a StatefulSet that cannot create a pod. */
+    public static String ofCreation(String event) {
+        return "Kubernetes refuses the pod: "
+                + ShortText.of(STEPS_OF_CREATION.matcher(event).replaceFirst(""), LONGEST);
+    }
+
+    static String ofScheduling(String message) {
+        return Advice.after("no Kubernetes node fits: "
+                + ShortText.of(PREEMPTION.matcher(message).replaceFirst(""), LONGEST));
+    }
+
+    static String ofContainer(ContainerStatus status) {
+        ContainerStateWaiting waiting = status.getState().getWaiting();
+        String message = Objects.requireNonNullElse(waiting.getMessage(), "");
+        if (waiting.getReason().contains("Image")) {
+            String why = ShortText.of(STEPS_OF_PULL.matcher(message).replaceAll(""), LONGEST);
+            return Advice.join(
+                    "the image " + Objects.requireNonNullElse(status.getImage(), "of container " + status.getName())
+                            + " cannot be pulled: " + (why.isEmpty() ? waiting.getReason() : why),
+                    "Correct spec.version, spec.image or the podTemplate, or the access to the registry");
+        }
+        return Advice.after((status.getName().equals(Names.CONTAINER) ? "" : "container " + status.getName() + ": ")
+                + (message.isBlank() ? waiting.getReason() : ShortText.of(message, LONGEST)));
+    }
+}

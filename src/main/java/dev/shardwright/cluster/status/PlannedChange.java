@@ -1,0 +1,110 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.NodeCondition.State;
+import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.VolumeReplacement;
+import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whether a cluster is not ready only because the operator restarts or starts its nodes. A new pod does not show why the last
+ * one was deleted, so the status carries this from one reconcile to the next.
+ */
+final class PlannedChange {
+    /** The message of Ready begins with it. */
+    static final String BEGINNING = "planned change: ";
+
+    /** A pod is ready before its node has opened its shards, and before the next poll. */
+    private static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    private PlannedChange() {}
+
+    static boolean isItsCondition(Condition ready) {
+        return ready.getMessage().startsWith(BEGINNING);
+    }
+
+    static boolean explains(ReconcileResult report) {
+        Optional<Condition> before = Conditions.find(report.cluster(), ConditionType.Ready.name());
+        if (before.isEmpty() || report.reportedStall().isPresent()) {
+            return false;
+        }
+        boolean continues = isItsCondition(before.get()) || hadNoCluster(before.get());
+        if (!continues && !before.get().getStatus().equals("True")) {
+            return false;
+        }
+        if (report.missing().isEmpty()) {
+            return continues && recovers(report);
+        }
+        return report.missing().stream().allMatch(node -> isExpected(node, continues, report));
+    }
+
+    /** The rules stop a second node only if the cluster stays available, so an outage then has another cause. */
+    static boolean explainsOutage(ReconcileResult report) {
+        boolean restarts = report.plan().nodes().stream().anyMatch(node -> node.intent() == Intent.Restart);
+        return explains(report) && (!restarts || report.missing().size() <= 1);
+    }
+
+    /** When the last node has had enough time to open its shards; empty if the status does not wait for that. */
+    static Optional<Instant> deadline(ReconcileResult report) {
+        boolean waits = Conditions.find(report.cluster(), ConditionType.Ready.name())
+                .filter(ready -> isItsCondition(ready) || hadNoCluster(ready))
+                .isPresent();
+        if (!waits) {
+            return Optional.empty();
+        }
+        return report.seen().pods().stream()
+                .flatMap(pod -> NodeCondition.changed("Ready", pod).stream())
+                .max(Comparator.naturalOrder())
+                .map(ready -> ready.plus(RECOVERY));
+    }
+
+    private static boolean hadNoCluster(Condition ready) {
+        return Stream.of(ConditionReason.NotFormed, ConditionReason.Hibernating, ConditionReason.Hibernated)
+                .anyMatch(reason -> reason.isOf(ready));
+    }
+
+    private static boolean recovers(ReconcileResult report) {
+        boolean opensShards = report.facts()
+                .filter(known -> known.health().initializingShards() > 0)
+                .isPresent();
+        return opensShards || deadline(report).filter(report.now()::isBefore).isPresent();
+    }
+
+    private static boolean isExpected(NodePlan node, boolean continues, ReconcileResult report) {
+        if (ConditionMessages.fails(node)) {
+            return false;
+        }
+        Optional<NodePlanStatus> before = report.cluster().getStatus().plan().stream()
+                .filter(entry -> entry.node().equals(node.node()))
+                .findFirst();
+        if (before.isEmpty() || isRestarted(node, before.get()) || getsRequestedVolume(node)) {
+            return true;
+        }
+        return continues && !before.get().state().equals(State.Member.name());
+    }
+
+    /** The written plan can be some seconds old, so it may still show the rule that blocked the restart. */
+    private static boolean isRestarted(NodePlan node, NodePlanStatus before) {
+        if (node.intent() == Intent.Restart) {
+            return node.passed(NodeRule.VotingConfigurationChanging);
+        }
+        return before.intent() == Intent.Restart;
+    }
+
+    private static boolean getsRequestedVolume(NodePlan node) {
+        return node.replacement()
+                .filter(replacement -> replacement.phase() == VolumeReplacement.Phase.DELETE)
+                .isPresent();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.shardwright.cluster.status;
+
+import static dev.shardwright.cluster.status.Reports.stalled;
+import static dev.shardwright.cluster.status.Reports.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A message begins with the cause, and a newcomer can read it. */
+class CauseFirstTest {
+    private static final String STOP_WORDS = "IOException while reading stopwords_path: analysis/stop.txt";
+    private static final AllocationExplanation FAILED = new AllocationExplanation(
+            "logs[0]", "no", "", Map.of("awareness", "too many copies", "max_retry", "5 attempts"), STOP_WORDS);
+
+    private static Scene scene() {
+        return Scene.running("master 3 master", "data 2 data").answers(a -> a.shards("logs/0: es-data-0 es-data-1"));
+    }
+
+    @Test
+    void nodesWithTheSameCauseShareIt() {
+        Scene scene = scene().pod("es-data-0", pod -> pod.crashing(1, "Error", "the index is too old"))
+                .pod("es-data-1", pod -> pod.ended(1, "Error", "the index is too old"));
+        assertThat(stalled(scene))
+                .startsWith("True NodesFailing: es-data-0, es-data-1: the index is too old. ")
+                .containsOnlyOnce("too old");
+    }
+
+    @Test
+    void failingNodeComesBeforeNodesAndStepsThatWait() {
+        Scene scene = scene().changed()
+                .with("paused: true")
+                .away("es-master-0")
+                .pod("es-data-1", pod -> pod.crashing(1, "Error", "the index is too old"));
+        assertThat(stalled(scene)).startsWith("True NodesFailing: es-data-1: the index is too old. ");
+        assertThat(text(Reports.of(scene), "Ready")).startsWith("False NodesMissing: es-data-1: the index is too old. ");
+    }
+
+    @Test
+    void schedulerIsQuotedWithoutItsPreemption() {
+        Scene scene = scene().pod("es-data-1", pod -> pod.unschedulable("0/3 nodes are available: 3 Insufficient cpu. no"
+                + " new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful."));
+        assertThat(stalled(scene))
+                .endsWith(": es-data-1: no Kubernetes node fits: 0/3 nodes are available: 3 Insufficient cpu. Add a"
+                        + " host, or lower the requests in nodePools[].resources");
+    }
+
+    @Test
+    void replicaThatHasFailedNamesItsErrorAndTheRuleToIgnore() {
+        Scene scene = scene().changed().answers(a -> a.shards("logs/0: es-data-0 -").explains(FAILED));
+        assertThat(stalled(scene))
+                .startsWith("True ShardsNotAllocated: logs[0] cannot start: " + STOP_WORDS + ". ")
+                .contains("ignoreRules: [ClusterNotHealthy]")
+                .doesNotContain("awareness");
+        assertThat(scene.node("es-data-1").message()).contains(STOP_WORDS, "ignoreRules: [ClusterNotHealthy]");
+    }
+
+    @Test
+    void yellowNamesTheRuleToIgnoreBeforeThereIsAnExplanation() {
+        Scene scene = scene().changed().answers(a -> a.shards("logs/0: es-data-0 -"));
+        assertThat(scene.node("es-data-1").message()).contains("ignoreRules: [ClusterNotHealthy]");
+    }
+
+    @Test
+    void primaryThatHasFailedNamesItsError() {
+        Scene scene = scene().answers(a -> a.shards("logs/0: - -").health(Status.RED).explains(FAILED));
+        assertThat(stalled(scene)).startsWith("True ShardsNotAllocated: logs[0] cannot start: " + STOP_WORDS);
+        assertThat(text(Reports.of(scene), "Ready")).startsWith("False HealthRed: red: logs[0] cannot start");
+    }
+
+    @Test
+    void yellowWithOneNodeSaysWhy() {
+        Scene scene = Scene.running("all 1 master,data").answers(a -> a.shards("logs/0: es-all-0 -").health(Status.YELLOW));
+        assertThat(text(Reports.of(scene), "Ready"))
+                .isEqualTo("True AllNodesReady: the node is in the cluster; yellow: all data is available, but 1"
+                        + " replica is not assigned, because a replica needs a second data node");
+    }
+
+    @Test
+    void securityCannotBeTurnedOffButHasAnAlternative() {
+        assertThat(stalled(scene().wantsWith("config: {xpack.security.enabled: false}")))
+                .contains("xpack.security.authc.anonymous.roles", "http.tls.disabled");
+    }
+}

@@ -1,0 +1,142 @@
+package dev.shardwright.cluster.status;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static dev.shardwright.cluster.status.Reports.ago;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Pods;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.EventWriter;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A healthy, planned operation causes no Warning event, and a failure during it still does. */
+class PlannedChangeTest {
+    private final List<String> warnings = new ArrayList<>();
+    private ElasticClusterStatus status;
+
+    private static Scene one() {
+        return Scene.running("all 1 master,data").answers(a -> a.shards("logs/0: es-all-0"));
+    }
+
+    private static Scene five() {
+        return Scene.running("master 3 master", "data 2 data").answers(a -> a.shards("logs/0: es-data-0 es-data-1"));
+    }
+
+    private static Scene silent(Scene scene, FailureKind problem) {
+        return scene.facts(new ElasticsearchFacts(
+                Optional.empty(), Optional.of(new PollFailure(problem, "no answer", NOW.minusSeconds(30), NOW))));
+    }
+
+    private static Scene redAfterStart(int seconds) {
+        return one().pod("es-all-0", pod -> pod.running().condition("Ready", "True", ago(seconds)))
+                .answers(a -> a.shards("logs/0: -").health(Status.RED));
+    }
+
+    @Test
+    void restartOfTheOnlyNode() {
+        next(one());
+        assertThat(next(one().changed().pod("es-all-0", pod -> pod.ready().leaving())))
+                .startsWith("False NodesMissing: planned change: es-all-0: stopping");
+        assertThat(next(silent(one().podless("es-all-0"), FailureKind.NO_ENDPOINT)))
+                .isEqualTo("False PlannedDowntime: planned change: es-all-0: no pod yet; meanwhile, the cluster does"
+                        + " not answer");
+        assertThat(next(silent(one().pod("es-all-0", Pods::running), FailureKind.UNREACHABLE)))
+                .startsWith("False PlannedDowntime");
+        assertThat(next(redAfterStart(2))).startsWith("False PlannedDowntime");
+        assertThat(next(one())).startsWith("True AllNodesReady: the node is in the cluster");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void shardThatDoesNotComeBackIsAWarning() {
+        next(one().changed());
+        next(silent(one().podless("es-all-0"), FailureKind.NO_ENDPOINT));
+        assertThat(next(redAfterStart(2))).startsWith("False PlannedDowntime");
+        assertThat(report(redAfterStart(2)).deadlines()).contains(NOW.plusSeconds(58));
+        assertThat(next(redAfterStart(61))).startsWith("False HealthRed");
+        assertThat(warnings).containsExactly("HealthRed");
+    }
+
+    @Test
+    void nodeThatDoesNotComeBackIsAWarning() {
+        next(one().changed());
+        next(silent(one().podless("es-all-0"), FailureKind.NO_ENDPOINT));
+        assertThat(next(silent(
+                        one().pod("es-all-0", pod -> pod.crashing(1, "Error", "unknown setting [x]")),
+                        FailureKind.UNREACHABLE)))
+                .startsWith("Unknown Unreachable: es-all-0: unknown setting [x]. ");
+        assertThat(warnings).containsExactlyInAnyOrder("NodesFailing", "Unreachable");
+    }
+
+    @Test
+    void lostPodIsAWarning() {
+        next(one());
+        assertThat(next(silent(one().podless("es-all-0"), FailureKind.NO_ENDPOINT)))
+                .startsWith("Unknown Unreachable");
+        assertThat(warnings).containsExactly("Unreachable");
+    }
+
+    @Test
+    void rollingRestartAndALossDuringIt() {
+        next(five().changed());
+        assertThat(next(five().changed().away("es-data-1"))).startsWith("False NodesMissing: planned change");
+        assertThat(warnings).isEmpty();
+        assertThat(next(five().changed()
+                        .away("es-data-1")
+                        .pod("es-data-0", Pods::running)
+                        .answers(a -> a.shards("logs/0: - -").health(Status.RED))))
+                .startsWith("False HealthRed");
+        assertThat(warnings).containsExactly("HealthRed");
+    }
+
+    @Test
+    void newNodes() {
+        next(five());
+        assertThat(next(five().wants("master 3 master", "data 4 data")))
+                .startsWith("False NodesMissing: planned change: es-data-2");
+        next(five().wants("master 3 master", "data 4 data"));
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void hibernationAndItsEnd() {
+        next(one());
+        assertThat(next(one().with("hibernate: true"))).startsWith("False Hibernating");
+        next(silent(one().with("hibernate: true").podless("es-all-0"), FailureKind.NO_ENDPOINT));
+        assertThat(next(silent(one().pod("es-all-0", Pods::running), FailureKind.UNREACHABLE)))
+                .startsWith("False PlannedDowntime");
+        assertThat(next(redAfterStart(2))).startsWith("False PlannedDowntime");
+        assertThat(warnings).isEmpty();
+    }
+
+    /** Reconciles with the last status, and returns the condition Ready. */
+    private String next(Scene scene) {
+        List<Condition> before = status == null ? List.of() : status.conditions();
+        status = StatusReport.of(report(scene));
+        EventReport.changedConditions(before, status.conditions()).stream()
+                .filter(condition -> EventReport.type(condition) == EventWriter.Type.Warning)
+                .forEach(condition -> warnings.add(condition.getReason()));
+        Condition ready = Conditions.find(status.conditions(), "Ready").orElseThrow();
+        return ready.getStatus() + " " + ready.getReason() + ": " + ready.getMessage();
+    }
+
+    private ReconcileResult report(Scene scene) {
+        ElasticCluster cluster = scene.wanted();
+        if (status != null) {
+            cluster.setStatus(status);
+        }
+        return Reports.of(cluster, scene.observe(), Fixtures.noCredentials(), NOW);
+    }
+}
