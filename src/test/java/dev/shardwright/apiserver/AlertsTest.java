@@ -222,7 +222,7 @@ class AlertsTest {
     }
 
     @Test
-    void contentAndUsersFireWhenTheyAreStalledOrUsersWaitForAnHour() throws IOException, InterruptedException {
+    void contentAndUsersFireWhenTheyAreStalled() throws IOException, InterruptedException {
         for (String kind : List.of("ClusterContent", "ElasticUser")) {
             Map<String, String> stalled = Map.of(
                     condition(kind, "Ready", "False", "NameTaken"), "1x90",
@@ -230,15 +230,16 @@ class AlertsTest {
             fault(11, "OperatorStuck warning", stalled);
             fault(70, "OperatorStuck warning", stalled);
         }
-        Map<String, String> users = new TreeMap<>(HEALTHY);
-        for (int i = 0; i < 3; i++) {
-            users.put(
-                    condition("ElasticUser", "Ready", "False", "ClusterMissing").replace("'es'", "'u" + i + "'"),
-                    "1x90");
+        run();
+    }
+
+    @Test
+    void resourcesOfAHibernatedClusterFireNoAlert() throws IOException, InterruptedException {
+        Map<String, String> hibernated = new TreeMap<>(HEALTHY);
+        for (String kind : List.of("SnapshotRepository", "SnapshotSchedule", "ElasticUser", "Kibana")) {
+            hibernated.put(condition(kind, "Ready", "False", "ClusterHibernated"), "1x600");
         }
-        ObjectNode waiting = test("users without a cluster", users);
-        expect(waiting, 55, List.of());
-        expect(waiting, 61, List.of("OperatorStuck warning"));
+        expect(test("hibernated", hibernated), 130, List.of());
         run();
     }
 

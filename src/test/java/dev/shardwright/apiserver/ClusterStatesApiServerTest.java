@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -39,7 +40,7 @@ class ClusterStatesApiServerTest extends OperatorTest {
             "Snapshot", "{repositoryRef: {name: one}}",
             "Restore", "{repositoryRef: {name: one}, snapshot: old, verification: None}",
             "Migration", "{source: {%s}, target: {external: {url: 'TARGET'}}, repository: {s3: {bucket: move}}}",
-            "IndexLifecycle", "{%s, indices: ['logs-*'], closeAfter: 30d}",
+            "IndexLifecycle", "{%s, indices: ['logs-*'], rules: {closeAfter: 30d}}",
             "ClusterContent", "{%s, roles: {reader: {}}}",
             "ElasticUser", "{%s, roles: [viewer]}",
             "Kibana", "{%s}");
@@ -92,17 +93,13 @@ class ClusterStatesApiServerTest extends OperatorTest {
         assertThat(table.keySet()).isEqualTo(state.kinds());
         String cluster = prepare(state);
         for (String kind : state.kinds()) {
-            String spec = SPECS.get(kind).replace("%s", cluster).replace("TARGET", target.url());
-            client.resource("apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: one}\nspec: %s"
-                            .formatted(kind, spec))
-                    .inNamespace(namespace)
-                    .create();
+            createResource(kind, cluster);
         }
 
         awaitStatuses(table, Set.of("at once"));
         assertWarningsOnlyFor(table, Set.of("at once"));
 
-        // Another process continues to count. A user keeps its status while that process has not read the cluster.
+        // Another process of the operator continues to count.
         settle();
         stop();
         clock.set(Instant.now().plus(Duration.ofMinutes(16)));
@@ -111,6 +108,27 @@ class ClusterStatesApiServerTest extends OperatorTest {
         settle();
         awaitStatuses(table, Set.of("at once", "after 15 minutes"));
         assertWarningsOnlyFor(table, Set.of("at once", "after 15 minutes"));
+    }
+
+    /** The nodes of a paused cluster keep running whatever its spec says, so its backups must go on. */
+    @Test
+    void pausedClusterWithRunningNodesIsNotHibernated() throws IOException {
+        createFormedCluster();
+        podOf(statefulSet("es-all"));
+        update("es", ONE_NODE + "hibernate: true\npaused: true\n");
+        settle();
+
+        createResource("SnapshotRepository", OWN);
+
+        awaitStatuses(Map.of("SnapshotRepository", new Row("Unreachable", "later")), Set.of());
+    }
+
+    private void createResource(String kind, String cluster) {
+        String spec = SPECS.get(kind).replace("%s", cluster).replace("TARGET", target.url());
+        client.resource("apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: one}\nspec: %s"
+                        .formatted(kind, spec))
+                .inNamespace(namespace)
+                .create();
     }
 
     /** Brings the cluster into the state, and returns the fields that name it. */
@@ -152,7 +170,8 @@ class ClusterStatesApiServerTest extends OperatorTest {
         stop();
         client.resource(live("es"))
                 .subresource("status")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"clusterUUID\": \"q1w2e3r4t5y6u7i8o9p0a_\"}}");
+                .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                        {"status": {"clusterUUID": "q1w2e3r4t5y6u7i8o9p0a_", "bootstrap": {"state": "Complete"}}}""");
         startOperator();
     }
 

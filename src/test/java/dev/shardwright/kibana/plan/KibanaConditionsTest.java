@@ -3,6 +3,7 @@ package dev.shardwright.kibana.plan;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaStatus;
@@ -32,6 +33,7 @@ class KibanaConditionsTest {
             """, Kibana.class);
     private List<Finding> findings = List.of();
     private Optional<String> refusal = Optional.empty();
+    private Optional<Finding> noAnswer = Optional.empty();
 
     private static Instant minute(int minute) {
         return NOW.plus(Duration.ofMinutes(minute));
@@ -46,7 +48,7 @@ class KibanaConditionsTest {
                 .toList();
         Rollout rollout = Rollout.of(pods, minute(minute));
         KibanaConditions conditions = new KibanaConditions(
-                kibana, rollout, rollout.isComplete("", 2), Optional.empty(), refusal, findings, "", minute(minute));
+                kibana, rollout, rollout.isComplete("", 2), noAnswer, refusal, findings, "", minute(minute));
         kibana.setStatus(new KibanaStatus(1L, null, 0, 0, "", null, conditions.waitingSince(), conditions.all()));
         return stalled().getStatus() + " " + stalled().getReason();
     }
@@ -83,6 +85,19 @@ class KibanaConditionsTest {
         KibanaStatus written = kibana.getStatus();
         at(minutes + 1, status);
         assertThat(kibana.getStatus()).isEqualTo(written);
+    }
+
+    @Test
+    void runningPodsWaitForAHibernatedClusterWithoutAnEnd() {
+        String unready = ready("False", 0) + ", " + container(0, running(0), "{}");
+        noAnswer = Optional.of(new Finding(ConnectionReason.ClusterHibernated, "it is hibernated"));
+        assertThat(at(0, unready)).isEqualTo(CALM);
+        assertThat(at(600, unready)).isEqualTo(CALM);
+        assertThat(Conditions.find(kibana, "Ready").orElseThrow().getReason()).isEqualTo("ClusterHibernated");
+
+        noAnswer = Optional.of(new Finding(KibanaReason.ElasticsearchUnavailable, "no answer"));
+        assertThat(at(601, unready)).isEqualTo(CALM);
+        assertThat(at(616, unready)).isEqualTo("True NoProgress");
     }
 
     @Test
