@@ -3,6 +3,7 @@ package dev.shardwright.connection;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.cluster.PausedLogins;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 
@@ -34,7 +35,7 @@ final class LinkRule {
                 return notFormed(name);
             }
             return new LinkState.Usable(new ClusterEndpoint(
-                    cluster.getMetadata().getNamespace() + "/" + id.getName(), entry.get().target()));
+                    cluster.getMetadata().getNamespace() + "/" + id.getName(), entry.get().target(), PausedLogins.message(cluster)));
         }
         boolean hasFormed = cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
         if (hasFormed && isStarting) {

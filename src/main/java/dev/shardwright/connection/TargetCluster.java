@@ -32,9 +32,15 @@ public final class TargetCluster {
         return switch (request.apply(clusters.connection(endpoint))) {
             case Reply.Answer<T>(var value) -> value;
             case Reply.Failure<T>(var problem, var message) ->
-                throw new WaitingException(
-                        reason(problem), ErrorText.noAnswer(new LinkState.Usable(endpoint), message));
+                throw waiting(endpoint, reason(problem), message);
         };
+    }
+
+    private static WaitingException waiting(ClusterEndpoint endpoint, ConnectionReason reason, String message) {
+        if (reason == ConnectionReason.Unauthorized && endpoint.paused().isPresent()) {
+            return new WaitingException(reason, endpoint.paused().get());
+        }
+        return new WaitingException(reason, ErrorText.noAnswer(new LinkState.Usable(endpoint), message));
     }
 
     /** The reason of the condition for a request without an answer. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.argocd.Kstatus;
 import io.fabric8.kubernetes.api.Pluralize;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -36,9 +37,9 @@ class ClusterStatesApiServerTest extends OperatorTest {
     /** The spec of each kind. The placeholder is for the fields that name the cluster. */
     private static final Map<String, String> SPECS = Map.of(
             "SnapshotRepository", "{%s, s3: {bucket: backups}}",
-            "SnapshotSchedule", "{schedule: '0 0 29 2 *', template: {spec: {repositoryRef: {name: one}}}}",
-            "Snapshot", "{repositoryRef: {name: one}}",
-            "Restore", "{repositoryRef: {name: one}, snapshot: old, verification: None}",
+            "SnapshotSchedule", "{schedule: '0 0 29 2 *', template: {spec: {repositoryRef: {name: snapshotrepository}}}}",
+            "Snapshot", "{repositoryRef: {name: snapshotrepository}}",
+            "Restore", "{repositoryRef: {name: snapshotrepository}, snapshot: old, verification: None}",
             "Migration", "{source: {%s}, target: {external: {url: 'TARGET'}}, repository: {s3: {bucket: move}}}",
             "IndexLifecycle", "{%s, indices: ['logs-*'], rules: {closeAfter: 30d}}",
             "ClusterContent", "{%s, roles: {reader: {}}}",
@@ -125,8 +126,8 @@ class ClusterStatesApiServerTest extends OperatorTest {
 
     private void createResource(String kind, String cluster) {
         String spec = SPECS.get(kind).replace("%s", cluster).replace("TARGET", target.url());
-        client.resource("apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: one}\nspec: %s"
-                        .formatted(kind, spec))
+        client.resource("apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: %s"
+                        .formatted(kind, name(kind), spec))
                 .inNamespace(namespace)
                 .create();
     }
@@ -166,6 +167,9 @@ class ClusterStatesApiServerTest extends OperatorTest {
     private void createFormedCluster() {
         create("es", ONE_NODE);
         patiently().until(() -> statefulSet("es-all") != null);
+        PersistentVolumeClaim template =
+                statefulSet("es-all").getSpec().getVolumeClaimTemplates().getFirst();
+        keepClaim(template.getMetadata().getName() + "-es-all-0", template.getMetadata().getLabels());
         settle();
         stop();
         client.resource(live("es"))
@@ -195,7 +199,7 @@ class ClusterStatesApiServerTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(
                         client.v1().events().inNamespace(namespace).list().getItems().stream()
                                 .filter(event -> event.getType().equals("Warning")
-                                        && event.getInvolvedObject().getName().equals("one"))
+                                        && event.getInvolvedObject().getName().equals(name(event.getInvolvedObject().getKind())))
                                 .map(event -> event.getInvolvedObject().getKind()))
                 .containsExactlyInAnyOrderElementsOf(expected));
     }
@@ -210,8 +214,13 @@ class ClusterStatesApiServerTest extends OperatorTest {
 
     private JsonNode stored(String kind) throws IOException {
         return new ObjectMapper()
-                .readTree(client.raw("/apis/shardwright.dev/v1alpha1/namespaces/%s/%s/one"
-                        .formatted(namespace, Pluralize.toPlural(kind.toLowerCase(Locale.ROOT)))));
+                .readTree(client.raw("/apis/shardwright.dev/v1alpha1/namespaces/%s/%s/%s"
+                        .formatted(namespace, Pluralize.toPlural(name(kind)), name(kind))));
+    }
+
+    /** The name of the resource of a kind. Those that a Migration creates have other names. */
+    private static String name(String kind) {
+        return kind.toLowerCase(Locale.ROOT);
     }
 
     private static Map<String, Row> table(State state) throws IOException {
