@@ -197,7 +197,7 @@ enum ScriptedStory {
     }),
     /** A sidecar container cannot start in any pod of a new cluster, until the user corrects its image. */
     HELPER_BROKEN_FROM_THE_START(withHelper("nowhere/help:1", "master: 3, data: 2"), d -> {
-        assertThat(d.awaitStalled("NodesFailing")).contains("container help: ImagePullBackOff");
+        assertThat(d.awaitStalled("NodesFailing")).contains("container help cannot be pulled");
         d.advance(180_000);
         d.apply(withHelper("help:1", "master: 3, data: 2"));
     }),
@@ -207,7 +207,7 @@ enum ScriptedStory {
         d.index(2, 1);
         d.settle();
         d.apply(withHelper("nowhere/help:2", "master: 3, data: 3"));
-        assertThat(d.awaitStalled("NodesFailing")).contains("container help: ImagePullBackOff");
+        assertThat(d.awaitStalled("NodesFailing")).contains("container help cannot be pulled");
         d.advance(300_000);
         d.await(
                 "exactly one pod with the broken sidecar",

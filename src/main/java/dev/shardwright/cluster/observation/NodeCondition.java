@@ -238,7 +238,7 @@ public record NodeCondition(State state, String message) {
                 Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated);
         String waitsFor = state.getWaiting() == null ? "" : or(state.getWaiting().getReason(), "");
         if (STUCK.contains(waitsFor) && (last.isEmpty() || !AFTER_START.contains(waitsFor))) {
-            return Optional.of(WaitingCause.ofContainer(status));
+            return Optional.of(WaitingCause.ofContainer(pod, status));
         }
         Optional<ContainerStateTerminated> ended = STUCK.contains(waitsFor) || hasFailedToStart(pod, status)
                 ? last

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** #780, ECK #3231, #8049: the status shows why a node does not start. */
 class NodeConditionTest {
-    private static final String PULL = ". Correct spec.version, spec.image or the podTemplate, or the access to the registry";
+    private static final String PULL = ". Correct the podTemplate, or the access to the registry";
     private static final String LOG =
             ". The container ended with exit code 1: see kubectl logs es-data-0 -c elasticsearch --previous";
     private static final String RAISE =
@@ -179,6 +179,18 @@ class NodeConditionTest {
                         .endTerminated()
                         .build());
         assertThat(NodeCondition.hasFailingContainer(pod)).isTrue();
+    }
+
+    @Test
+    void imageOfAnInitContainerOfTheOperatorIsThatOfTheSpec() {
+        Pod pod = pod().initWaiting("max-map-count", "ErrImagePull", "not found", 0, null)
+                .build();
+        pod.getSpec().getContainers().getFirst().setImage("es:1");
+        pod.getStatus().getInitContainerStatuses().getFirst().setImage("es:1");
+        assertCondition(
+                pod,
+                State.Failing,
+                "the image es:1 cannot be pulled: not found. Correct spec.version or spec.image, or the access to the registry");
     }
 
     @Test
