@@ -31,6 +31,7 @@ public final class ClusterDirectory {
      * @param uid the UID of the ElasticCluster
      * @param clusterUuid the UUID of the Elasticsearch cluster; empty until it has formed
      * @param members the names of the listed nodes that use repositories
+     * @param readyPods the UIDs of its ready pods
      * @param changing which change of its nodes is in progress, for messages; empty if there is none
      * @param identities which identities of repositories its nodes can use
      * @param hibernated whether its nodes are stopped because the spec says so
@@ -40,6 +41,7 @@ public final class ClusterDirectory {
             String uid,
             Optional<String> clusterUuid,
             Set<String> members,
+            Set<String> readyPods,
             Optional<String> changing,
             IdentitySupport identities,
             boolean hibernated,

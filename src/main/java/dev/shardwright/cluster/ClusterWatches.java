@@ -28,6 +28,7 @@ import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.Collection;
@@ -141,13 +142,27 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             cluster.getMetadata().getUid(),
                             result.plan().bootstrap().uuid(),
                             nodesWithRepositories(result.seen().elasticsearch()),
+                            readyPods(result),
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
-                            result.plan().isHibernated(),
+                            isHibernated(result),
                             target));
             directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target, mode);
         }
+    }
+
+    /** A paused cluster keeps its nodes also with spec.hibernate, and its backups must go on. */
+    private static boolean isHibernated(ReconcileResult result) {
+        return result.plan().isHibernated()
+                && (result.plan().mayAct() || result.seen().pods().isEmpty());
+    }
+
+    private static Set<String> readyPods(ReconcileResult result) {
+        return result.seen().pods().stream()
+                .filter(Readiness::isPodReady)
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private Realms.Realm realm(ElasticCluster cluster, ReconcileResult result, Target target) {

@@ -52,7 +52,7 @@ sealed interface SnapshotLookup {
         if (!lifecycle.getSpec().sharesClusterWith(repository.get().getSpec())) {
             return new Missing(schedule + " takes snapshots of another cluster: correct requireSnapshot.scheduleName");
         }
-        return RepositoryReadiness.blocker(repository.get())
+        return RepositoryReadiness.whyNotReady(repository.get())
                 .<SnapshotLookup>map(Missing::new)
                 .orElseGet(() -> counts.<SnapshotLookup>map(
                                 known -> new Found(newest.get(), Registration.name(repository.get()), known))

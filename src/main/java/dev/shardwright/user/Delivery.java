@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.CredentialType;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.cluster.PausedLogins;
 import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -214,18 +215,21 @@ final class Delivery {
         return switch (answer) {
             case Answer.Accepted accepted -> Optional.empty();
             case Answer.Unknown unknown -> Optional.of(noAnswer("The login cannot be checked: " + unknown.why()));
-            case Answer.Refused(String node) ->
-                Optional.of(
-                        now.isBefore(account.changed().plus(UNTIL_STALLED))
-                                ? Finding.waiting(
-                                        UserReason.WaitingForNodes,
-                                        "Not every node has loaded the login and its roles yet. This takes up to two minutes")
-                                : Finding.stalled(
-                                        UserReason.NotAccepted,
-                                        "The node " + node
-                                                + " does not accept the login with its roles. See whether the"
-                                                + " ElasticCluster is paused or Stalled"));
+            case Answer.Refused(String node) -> Optional.of(notLoaded(node));
         };
+    }
+
+    private Finding notLoaded(String node) {
+        Optional<String> paused = PausedLogins.message(means.cluster());
+        if (now.isBefore(account.changed().plus(UNTIL_STALLED))) {
+            return Finding.waiting(
+                    UserReason.WaitingForNodes,
+                    paused.orElse("Not every node has loaded the login and its roles yet. This takes up to two minutes"));
+        }
+        return Finding.stalled(
+                UserReason.NotAccepted,
+                paused.orElse("The node " + node + " does not accept the login with its roles. See whether the"
+                        + " ElasticCluster is Stalled"));
     }
 
     private Optional<Finding> roleProblem() {

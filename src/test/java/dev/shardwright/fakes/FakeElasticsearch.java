@@ -81,6 +81,7 @@ public class FakeElasticsearch implements DataApi {
     /** A description of each change. */
     public final List<String> changes = new ArrayList<>();
     /** If true, requests get no response. */
+    public List<String> pathRepo = List.of();
     public boolean isUnreachable;
     /** How long the next snapshots take. */
     public Duration snapshotDuration = Duration.ofSeconds(42);
@@ -289,6 +290,18 @@ public class FakeElasticsearch implements DataApi {
                 .limit(most)
                 .map(s -> s.info(clock.instant()))
                 .toList());
+    }
+
+    @Override
+    public Reply<Outcome<Set<String>>> snapshotUuids(String repository) {
+        return accepted(snapshots.values().stream()
+                .map(s -> s.info(clock.instant()).uuid())
+                .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public Reply<Map<String, List<String>>> repositoryPaths() {
+        return Reply.answer(nodes.stream().collect(Collectors.toMap(node -> node, node -> pathRepo)));
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.shardwright.user;
 import static dev.shardwright.user.UserWorld.TWO_MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.cluster.ApplicationTrust;
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.kubernetes.Labels;
@@ -133,8 +135,13 @@ class PasswordTest {
     @Test
     void aPausedClusterIsNoSilentWait() {
         world.paused = true;
+        ElasticCluster cluster = world.objects.cluster.orElseThrow();
+        cluster.setSpec(Fixtures.clusterWith("paused: true\nauth: {grants: [{namespace: shop, roles: [writer]}]}")
+                .getSpec());
         world.apply(SHOP, WRITER);
-        world.pass(Duration.ofMinutes(11));
+        world.pass(Duration.ofMinutes(1));
+        assertThat(world.condition(SHOP, "Ready").getMessage()).contains("is paused");
+        world.pass(Duration.ofMinutes(10));
 
         assertThat(world.state(SHOP, "Stalled")).isEqualTo("True NotAccepted");
     }

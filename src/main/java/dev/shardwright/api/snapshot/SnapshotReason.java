@@ -168,6 +168,16 @@ public enum SnapshotReason implements Reason {
             "False",
             "the directory is not in path.repo",
             "mount the volume on every node and list its path in path.repo"),
+    StorageNotDurable(
+            AtOnce,
+            row(
+                    Repository,
+                    "False",
+                    "the directory is on storage that ends with a pod or a node. Snapshots can still be taken, restored"
+                            + " and deleted",
+                    "mount a persistent volume that all nodes share at the directory"),
+            row(Schedule, "False", "runs continue, but their storage does not last", "see the SnapshotRepository"),
+            row(Protected, "False", "the snapshots end with a pod or a node", "see the SnapshotRepository")),
     NotShared(
             AtOnce,
             Repository,
@@ -269,7 +279,11 @@ public enum SnapshotReason implements Reason {
     RepositoryNotReady(
             Later,
             row(Schedule, "False", "no snapshot can be stored. A run that is due waits", "see the SnapshotRepository"),
-            row(Protected, "False", "no snapshot can be stored. A run that is due waits", "see the SnapshotRepository"),
+            row(
+                    Protected,
+                    "False",
+                    "a run waits for the repository, or its snapshots may be gone",
+                    "see the SnapshotRepository"),
             row(Snapshot, "Unknown", "the SnapshotRepository is not ready", "see the SnapshotRepository"),
             row(Restore, "Unknown", "the SnapshotRepository is not ready", "see the SnapshotRepository"),
             row(
@@ -304,6 +318,15 @@ public enum SnapshotReason implements Reason {
     RunMissed(AtOnce, Protected, "False", "the last run was skipped", "see `status.lastMissed`"),
     NoRunYet(Never, Protected, "False", "there is no snapshot that you could restore", "wait for the first run"),
     Completed(Never, Snapshot, "True", "the snapshot is complete. The message names indices that could not be counted"),
+    SnapshotLost(
+            AtOnce,
+            row(
+                    Snapshot,
+                    "False",
+                    "the snapshot was complete, but it is gone from the storage, or Elasticsearch has disabled the"
+                            + " repository",
+                    "check the storage, and take a new snapshot. If the snapshot comes back, it is `Completed` again"),
+            row(Protected, "False", "the snapshot of the last run is gone", "see the Snapshot, and take a new one")),
     Partial(
             AtOnce,
             Snapshot,

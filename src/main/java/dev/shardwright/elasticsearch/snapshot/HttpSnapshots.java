@@ -19,6 +19,7 @@ import dev.shardwright.elasticsearch.http.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -149,6 +150,21 @@ public interface HttpSnapshots extends SnapshotApi {
     @Override
     default Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
         return snapshots(repository, "&sort=start_time&order=desc&size=" + most);
+    }
+
+    @Override
+    default Reply<Outcome<Set<String>>> snapshotUuids(String repository) {
+        String path = path(repository) + "/_all?master_timeout=3s&verbose=false&filter_path=snapshots.uuid";
+        return client().askRefusable(
+                        Kind.TABLE, Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::uuids), repository);
+    }
+
+    @Override
+    default Reply<Map<String, List<String>>> repositoryPaths() {
+        return client().ask(Request.get(
+                "/_nodes/settings?timeout=3s&filter_path=nodes.*.name,nodes.*.settings.path.repo",
+                SnapshotJson.Nodes.class,
+                SnapshotJson.Nodes::repositoryPaths));
     }
 
     private Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository, String selection) {

@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Requests about repositories and snapshots, to any Elasticsearch since 7.10 or OpenSearch. A call never throws. It
@@ -49,6 +50,12 @@ public interface SnapshotApi {
 
     /** The newest snapshots of a repository, also those in progress. Only Elasticsearch since 7.14 has this request. */
     Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most);
+
+    /** The UUIDs of all snapshots of a repository. It reads only the repository's list, and no file of a snapshot. */
+    Reply<Outcome<Set<String>>> snapshotUuids(String repository);
+
+    /** The absolute paths in path.repo, by the name of each node that has some. */
+    Reply<Map<String, List<String>>> repositoryPaths();
 
     /** The progress of a snapshot; empty when there is none of this name. Expensive when the snapshot is complete. */
     Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name);

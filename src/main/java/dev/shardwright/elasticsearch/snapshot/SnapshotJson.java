@@ -11,10 +11,12 @@ import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress.Files;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress.Stages;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Answers about repositories and snapshots: the fields that are used, and their meaning. */
@@ -64,6 +66,32 @@ final class SnapshotJson {
     }
 
     /** Failures here mean that the repository could not be read completely. */
+    /** With filter_path, an empty list is left out. */
+    record Listed(Optional<List<Entry>> snapshots) {
+        record Entry(String uuid) {}
+
+        Set<String> uuids() {
+            return snapshots.orElse(List.of()).stream().map(Entry::uuid).collect(Collectors.toUnmodifiableSet());
+        }
+    }
+
+    record Nodes(Map<String, Node> nodes) {
+        record Node(String name, Optional<Settings> settings) {}
+
+        record Settings(Paths path) {}
+
+        record Paths(List<String> repo) {}
+
+        Map<String, List<String>> repositoryPaths() {
+            Map<String, List<String>> paths = new HashMap<>();
+            for (Node node : nodes.values()) {
+                node.settings()
+                        .ifPresent(settings -> paths.put(node.name(), settings.path().repo()));
+            }
+            return paths;
+        }
+    }
+
     record Snapshots(List<Snapshot> snapshots, Optional<JsonNode> failures) {
         List<SnapshotInfo> list() {
             require(failures.isEmpty(), "the repository could not be read in full");

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Runs the workflow of each Snapshot until it has finished, and another one for each that is deleted. */
+/** Runs the workflow of each Snapshot until it has finished, then its {@link PresenceCheck}s, and one when it is deleted. */
 @ControllerConfiguration(
         name = "snapshot",
         fieldManager = "shardwright",
@@ -41,6 +41,9 @@ import java.util.stream.Collectors;
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
 public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, SnapshotStatus, KubernetesSnapshotReferences>
         implements Cleaner<Snapshot> {
+    /** Set by {@link #prepareEventSources}. */
+    private PresenceCheck presence;
+
     public SnapshotReconciler(
             KubernetesClient client, InstantSource clock, ClusterDirectory directory, ConnectionPool connections) {
         super(client, clock, directory, connections, Snapshot::new, SnapshotStatus.class, "Succeeded");
@@ -51,12 +54,13 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
         InformerEventSource<SnapshotRepository, Snapshot> repositories = new InformerEventSource<>(
                 InformerConfigurations.on(SnapshotRepository.class, Snapshot.class)
                         .withSecondaryToPrimaryMapper(repository -> context.getPrimaryCache()
-                                .list(s -> isIn(s, repository) && !s.hasFinished())
+                                .list(s -> isIn(s, repository))
                                 .map(ResourceID::fromResource)
                                 .collect(Collectors.toSet()))
                         .build(),
                 context);
         references = new KubernetesSnapshotReferences(client, link, repositories);
+        presence = new PresenceCheck(namespace -> context.getPrimaryCache().list(namespace));
         return List.of(signal, repositories);
     }
 
@@ -67,9 +71,10 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
                 context,
                 resource.hasFinished()
                         && FinishedWorkflow.isDone(
-                                resource, resource.getStatus().observedGeneration()),
+                                resource, resource.getStatus().observedGeneration())
+                        && !presence.isDue(resource, references.repository(resource)),
                 run -> run.resource().hasFinished()
-                        ? SnapshotWorkflow.finished(run)
+                        ? SnapshotWorkflow.finished(run, references, clusters, presence)
                         : new SnapshotWorkflow(
                                 run, references, clusters, new OwnObjects(new ClientKubernetesApi(client))));
     }
@@ -77,6 +82,12 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
     @Override
     public DeleteControl cleanup(Snapshot resource, Context<Snapshot> context) {
         return cleanup(resource, context, run -> new SnapshotRemoval(run, references, clusters, this::writeEvent));
+    }
+
+    @Override
+    protected void forget(ResourceID id) {
+        super.forget(id);
+        presence.forget(id);
     }
 
     private static boolean isIn(Snapshot snapshot, SnapshotRepository repository) {

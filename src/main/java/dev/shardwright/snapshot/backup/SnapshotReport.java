@@ -170,6 +170,18 @@ final class SnapshotReport {
         return with(ended(info, null, endOf(info)), "False", reason, message, null);
     }
 
+    /** The snapshot was complete, and cannot be read now. */
+    SnapshotStatus lost(String message) {
+        return with(before, "False", SnapshotReason.SnapshotLost, message, null);
+    }
+
+    /** A lost snapshot can be read again. */
+    SnapshotStatus back() {
+        String message = "the repository has the snapshot again: " + before.indices() + " indices from "
+                + before.finishedAt();
+        return with(before, "True", SnapshotReason.Completed, message, null);
+    }
+
     /** The Snapshot has failed, and there is no snapshot in the repository to report about. */
     SnapshotStatus failed(Reason reason, String message) {
         SnapshotStatus ended = before.toBuilder()

@@ -305,7 +305,28 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     }
 
     /** The workflow for a Snapshot that has finished. */
-    static Workflow<SnapshotStatus> finished(WorkflowRun<Snapshot, SnapshotStatus> run) {
+    static Workflow<SnapshotStatus> finished(
+            WorkflowRun<Snapshot, SnapshotStatus> run,
+            SnapshotReferences references,
+            TargetClusters clusters,
+            PresenceCheck presence) {
+        Workflow<SnapshotStatus> remaining = remainingWork(run);
+        TargetCluster cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
+        return new Workflow<>() {
+            @Override
+            public void run() {
+                remaining.run();
+                references.repository(run.resource()).ifPresent(repository -> presence.run(run, repository, cluster));
+            }
+
+            @Override
+            public SnapshotStatus waiting(WaitingException why) {
+                return remaining.waiting(why);
+            }
+        };
+    }
+
+    private static Workflow<SnapshotStatus> remainingWork(WorkflowRun<Snapshot, SnapshotStatus> run) {
         return new FinishedWorkflow<>(
                 run,
                 conditions -> run.resource().getStatus().toBuilder()

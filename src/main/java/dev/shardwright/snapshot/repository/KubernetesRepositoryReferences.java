@@ -7,8 +7,10 @@ import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -21,6 +23,7 @@ import java.util.function.Consumer;
 
 /** The objects that SnapshotRepositories depend on, from the caches of the operator. */
 final class KubernetesRepositoryReferences implements RepositoryReferences, WorkflowReconciler.RelatedObjects {
+    private final KubernetesClient client;
     private final ClusterLink link;
     private final Cache<SnapshotRepository> repositories;
     private final NamedSecrets secrets;
@@ -31,6 +34,7 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
             ClusterLink link,
             Cache<SnapshotRepository> repositories,
             Consumer<ResourceID> changed) {
+        this.client = client;
         this.link = link;
         this.repositories = repositories;
         this.secrets = new NamedSecrets(client, changed);
@@ -49,6 +53,25 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
     @Override
     public Set<String> members(SnapshotRepository repository) {
         return link.entry(repository, repository.getSpec()).map(ClusterDirectory.Entry::members).orElse(Set.of());
+    }
+
+    @Override
+    public Set<String> readyPods(SnapshotRepository repository) {
+        return link.entry(repository, repository.getSpec())
+                .map(ClusterDirectory.Entry::readyPods)
+                .orElse(Set.of());
+    }
+
+    @Override
+    public List<Pod> readPods(SnapshotRepository repository) {
+        if (repository.getSpec().clusterRef() == null) {
+            return List.of();
+        }
+        return client.pods()
+                .inNamespace(repository.getMetadata().getNamespace())
+                .withLabels(Labels.selector(repository.getSpec().clusterRef().name()))
+                .list()
+                .getItems();
     }
 
     @Override

@@ -100,7 +100,11 @@ public record Registration(String name, String type, Map<String, String> setting
 
     /** Whether Elasticsearch treats a missing location as an empty one. A writer creates it, and a missing bucket is an error. */
     boolean hidesMissingLocation() {
-        return isReadOnly() && type.equals("fs");
+        return isReadOnly() && isDirectory();
+    }
+
+    boolean isDirectory() {
+        return type.equals("fs");
     }
 
     private boolean isSamePlace(RepositoryInfo other) {

@@ -3,8 +3,10 @@ package dev.shardwright.snapshot.repository;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.connection.LinkState;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,6 +19,12 @@ interface RepositoryReferences {
 
     /** The names of the nodes that must verify the repository; empty if they are not known. */
     Set<String> members(SnapshotRepository repository);
+
+    /** The UIDs of the ready pods of that cluster; empty for an external one. */
+    Set<String> readyPods(SnapshotRepository repository);
+
+    /** Its pods from the API server, because the cache does not have their volumes; empty for an external cluster. */
+    List<Pod> readPods(SnapshotRepository repository);
 
     /** Which nodes of that cluster will be restarted or removed, for messages; empty if there are none. */
     Optional<String> changing(SnapshotRepository repository);

@@ -67,9 +67,15 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      * @param found the registration in the cluster
      * @param own the registrations of this resource
      * @param read the snapshot that was read; empty if there is none
+     * @param notDurable why its storage does not last
      */
     SnapshotRepositoryStatus verified(
-            Instant at, int nodes, RepositoryInfo found, OwnRegistrations own, Optional<String> read) {
+            Instant at,
+            int nodes,
+            RepositoryInfo found,
+            OwnRegistrations own,
+            Optional<String> read,
+            Optional<String> notDurable) {
         Registration shown = Registration.of(wanted.name(), found);
         String others = own.include(wanted.name(), found)
                 ? ""
@@ -94,7 +100,10 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                         .orElse(null))
                 .registered(wanted.digest())
                 .ownRegistrations(own.digests())
-                .conditions(conditions("True", SnapshotReason.Verified, proof + others))
+                .conditions(
+                        notDurable.isPresent()
+                                ? conditions("False", SnapshotReason.StorageNotDurable, notDurable.get())
+                                : conditions("True", SnapshotReason.Verified, proof + others))
                 .build();
     }
 
@@ -105,7 +114,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
     Optional<Duration> verifiedFor(Duration lasts) {
         return written()
                 .filter(s -> wanted.digest().equals(s.registered()))
-                .filter(s -> Conditions.isTrue(resource, READY))
+                .filter(s -> RepositoryReadiness.isVerified(resource))
                 .filter(s -> s.verifiedNodes() != null && s.verifiedNodes() >= members)
                 .flatMap(s -> Timestamps.parse(s.verifiedAt()))
                 .map(at -> Duration.between(now, at.plus(lasts)))

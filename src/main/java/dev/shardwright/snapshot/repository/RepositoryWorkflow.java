@@ -18,9 +18,13 @@ import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,8 +73,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      * @param cluster the UUID of the cluster. One that was created again has the same node names, but no registration
      * @param nodes the names of the nodes; empty if an earlier process of the operator has verified the repository. Then the
      *     status has their number
+     * @param pods see {@link #podsWithVolumes}
      */
-    private record Verification(String credentials, Optional<String> cluster, Optional<Set<String>> nodes) {}
+    private record Verification(
+            String credentials, Optional<String> cluster, Optional<Set<String>> nodes, Set<String> pods) {}
 
     RepositoryWorkflow(
             WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
@@ -95,7 +101,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                     verify();
                 } else {
                     memory.verification =
-                            Optional.of(new Verification(NO_CREDENTIALS, clusterUuid(), Optional.empty()));
+                            Optional.of(new Verification(NO_CREDENTIALS, clusterUuid(), Optional.empty(), Set.of()));
                 }
             }
             run.write(report().unchanged());
@@ -115,17 +121,30 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 && memory.verification
                         .filter(last -> last.credentials().equals(credentials())
                                 && last.cluster().equals(clusterUuid())
+                                && !hasNewPods(last)
                                 && last.nodes()
                                         .filter(n -> !n.containsAll(members()))
                                         .isEmpty())
                         .isPresent();
     }
 
-    /** The status does not say which keys were verified, and they may have changed while no operator ran. */
+    /** While nodes are restarted one after the other, a verification would fail for the one that stops. */
+    private boolean hasNewPods(Verification last) {
+        return !last.pods().containsAll(podsWithVolumes())
+                && references.changing(run.resource()).isEmpty();
+    }
+
+    /** The UIDs of the ready pods, if the repository is a directory. A new pod can have other files there. */
+    private Set<String> podsWithVolumes() {
+        return wanted.isDirectory() ? references.readyPods(run.resource()) : Set.of();
+    }
+
+    /** The status does not say which keys and pods were verified, and they may have changed while no operator ran. */
     private boolean isVerifiedByEarlierProcess() {
         return memory.verification.isEmpty()
                 && verifiedFor().isPresent()
-                && credentials().equals(NO_CREDENTIALS);
+                && credentials().equals(NO_CREDENTIALS)
+                && podsWithVolumes().isEmpty();
     }
 
     private Optional<Duration> verifiedFor() {
@@ -199,6 +218,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         Instant start = run.now();
         String credentials = credentials();
         Optional<String> uuid = clusterUuid();
+        Set<String> pods = podsWithVolumes();
         Set<String> nodes = require(api -> api.verifyRepository(wanted.name())).stream()
                 .map(VerifiedNode::name)
                 .collect(Collectors.toSet());
@@ -207,11 +227,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         if (!isUsable(registered)) {
             throw new WaitingException(SnapshotReason.NotRegistered, wanted.difference(registered));
         }
-        Optional<String> read = new ReadCheck(
-                        cluster,
-                        Registration.of(wanted.name(), registered.get()),
-                        run.resource().getSpec().external() != null)
-                .read(report().readSnapshot());
+        Registration found = Registration.of(wanted.name(), registered.get());
+        Optional<String> notDurable = whyNotDurable(found, nodes);
+        Optional<String> read = read(found, notDurable);
         // After the last request, because a node can join meanwhile.
         Set<String> missing = new TreeSet<>(members());
         missing.removeAll(nodes);
@@ -222,8 +240,46 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             ? "no node has verified the repository yet"
                             : "these nodes have not verified the repository yet: " + String.join(", ", missing));
         }
-        memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes)));
-        run.write(report().verified(start, nodes.size(), registered.get(), own(registered.get()), read));
+        memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes), pods));
+        run.write(report().verified(start, nodes.size(), registered.get(), own(registered.get()), read, notDurable));
+    }
+
+    /** If the storage does not last, that is the probable cause of snapshots that cannot be read. */
+    private Optional<String> read(Registration found, Optional<String> notDurable) {
+        try {
+            return new ReadCheck(cluster, found, run.resource().getSpec().external() != null)
+                    .read(report().readSnapshot());
+        } catch (FailedException e) {
+            throw notDurable.isEmpty() ? e : new FailedException(e.reason(), notDurable.get() + ". Now " + e.getMessage());
+        }
+    }
+
+    /** A directory that is only read can be a copy, for example one that an init container makes. */
+    private Optional<String> whyNotDurable(Registration found, Set<String> nodes) {
+        if (!found.isDirectory() || found.isReadOnly()) {
+            return Optional.empty();
+        }
+        List<Pod> pods = references.readPods(run.resource()).stream()
+                .filter(pod -> nodes.contains(pod.getMetadata().getName()))
+                .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
+                .toList();
+        if (pods.isEmpty()) {
+            return Optional.empty();
+        }
+        String location = found.settings().get("location");
+        // Only the nodes know path.repo for sure: it can come from variables, and can be relative itself.
+        Map<String, List<String>> paths = cluster.ask(DataApi::repositoryPaths);
+        for (Pod pod : pods) {
+            String node = pod.getMetadata().getName();
+            Path directory = DurabilityRule.resolve(location, paths.getOrDefault(node, List.of()))
+                    .orElseThrow(() -> new WaitingException(
+                            SnapshotReason.NotVerifiedByAllNodes, "node " + node + " has not reported its path.repo"));
+            Optional<String> problem = new DurabilityRule(pod).problem(directory);
+            if (problem.isPresent()) {
+                return problem;
+            }
+        }
+        return Optional.empty();
     }
 
     /** A server may show a registration in another form than it was sent. This form also belongs to this resource. */

@@ -52,9 +52,12 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
             throw new WaitingException(SnapshotReason.SnapshotRuns, "Snapshot " + name + " has not finished yet");
         }
         Optional<Condition> succeeded = Conditions.find(status.conditions(), RestoreReport.SUCCEEDED);
-        // The preflight check finds out whether the missing shards of a partial snapshot are needed.
+        // The preflight check finds out whether the missing shards of a partial snapshot are needed, and whether
+        // a lost one has come back.
         if (succeeded
-                .filter(c -> c.getStatus().equals("True") || SnapshotReason.Partial.isOf(c))
+                .filter(c -> c.getStatus().equals("True") 
+                        || SnapshotReason.Partial.isOf(c)
+                        || SnapshotReason.SnapshotLost.isOf(c))
                 .isEmpty()) {
             throw new FailedException(
                     SnapshotReason.SnapshotNotGood,

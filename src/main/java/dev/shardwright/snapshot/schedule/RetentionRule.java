@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Selects the next snapshot to delete, the oldest first. It never selects the newest successful snapshot, one with an
@@ -72,18 +71,22 @@ final class RetentionRule {
         return past.stream().filter(Run::isGood).toList();
     }
 
+    /** A lost snapshot counts for nothing. It can come back, so it is kept as long as a successful one. */
     private List<Change> good() {
-        List<Run> good = goodRuns();
-        int most = Math.max(retention.maxCount() == null ? good.size() : retention.maxCount(), least());
+        int most = Math.max(retention.maxCount() == null ? Integer.MAX_VALUE : retention.maxCount(), least());
         List<Change> deletions = new ArrayList<>();
-        IntStream.range(Math.min(least(), good.size()), good.size()).forEach(newer -> {
-            Run run = good.get(newer);
+        int newer = 0;
+        for (Run run : past.stream().filter(one -> one.isGood() || one.isLost()).toList()) {
             if (newer >= most) {
                 add(deletions, run, newer + " newer successful snapshots are kept (spec.retention.maxCount)");
-            } else if (maxAge.filter(age -> !now.isBefore(run.due().plus(age))).isPresent()) {
+            } else if (newer >= least()
+                    && maxAge.filter(age -> !now.isBefore(run.due().plus(age))).isPresent()) {
                 add(deletions, run, "older than spec.retention.maxAge");
             }
-        });
+            if (run.isGood()) {
+                newer++;
+            }
+        }
         Collections.reverse(deletions);
         return deletions;
     }

@@ -42,6 +42,8 @@ record Run(Snapshot snapshot, Instant due) {
         PARTIAL,
         /** There is no snapshot. */
         FAILED,
+        /** It was good, and is not in the repository now. It can come back, for example with its volume. */
+        LOST,
         /** It has not ended, or its result is not known. */
         UNKNOWN
     }
@@ -86,6 +88,9 @@ record Run(Snapshot snapshot, Instant due) {
         if (endedAt().isEmpty() || !isReadable()) {
             return Result.UNKNOWN;
         }
+        if (succeeded().filter(SnapshotReason.SnapshotLost::isOf).isPresent()) {
+            return Result.LOST;
+        }
         return switch (succeeded().map(Condition::getStatus).orElse("Unknown")) {
             case "True" -> Result.GOOD;
             case "False" -> SnapshotReason.Partial.isOf(succeeded().get()) ? Result.PARTIAL : Result.FAILED;
@@ -120,6 +125,11 @@ record Run(Snapshot snapshot, Instant due) {
     /** Whether it was not successful and is kept. */
     boolean isBad() {
         return (outcome() == Result.PARTIAL || outcome() == Result.FAILED) && isKept();
+    }
+
+    /** Whether it is lost, and its Snapshot is kept. */
+    boolean isLost() {
+        return outcome() == Result.LOST && isKept();
     }
 
     private boolean isKept() {

@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
+import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -112,6 +113,10 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         if (!repository.isReady()) {
             return new State("False", repository.reason(), repository.message());
         }
+        Optional<State> notDurable = notDurable();
+        if (notDurable.isPresent()) {
+            return notDurable.get();
+        }
         return view.schedule().getSpec().suspend()
                 ? new State(
                         "True",
@@ -124,12 +129,19 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                                 + nextRun.map(Instant::toString).orElse("no time"));
     }
 
+    private Optional<State> notDurable() {
+        return view.repository()
+                .filter(RepositoryReadiness::isNotDurable)
+                .flatMap(RepositoryReadiness::whyNotReady)
+                .map(why -> new State("False", SnapshotReason.StorageNotDurable, why));
+    }
+
     /** A result that decides about the condition Protected. */
     private record Result(Instant due, State state) {}
 
     /**
-     * Protected: the last run was successful, and there is a successful snapshot. While a run is in progress, the result of
-     * the previous one is used. A run that waits for its repository counts as not successful.
+     * Protected: the last run was successful, and its snapshot is still on storage that lasts. While a run is in progress,
+     * the result of the previous one is used. A run that waits for its repository counts as not successful.
      */
     private State isProtected(Optional<ScheduledRun> success, Optional<ScheduledRun> failure) {
         if (spec.runs().isEmpty()) {
@@ -138,6 +150,15 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                     SnapshotReason.InvalidSchedule,
                     "spec.schedule or spec.timeZone is not valid: no snapshots are taken");
         }
+        Optional<State> ofStorage = notDurable().or(() -> view.repository()
+                .filter(repository -> success.isPresent() && RepositoryReadiness.mayHaveLostSnapshots(repository))
+                .flatMap(RepositoryReadiness::whyNotReady)
+                .map(why -> new State("False", SnapshotReason.RepositoryNotReady, why)));
+        if (ofStorage.isPresent()) {
+            return ofStorage.get();
+        }
+        Optional<ScheduledRun> lost =
+                view.runs().stream().filter(Run::isLost).findFirst().map(ScheduleReport::entry);
         Optional<Run> inProgress =
                 view.runs().stream().filter(Run::isInProgress).findFirst();
         if (inProgress.isPresent()
@@ -151,6 +172,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         }
         Optional<Result> last = Stream.of(
                         result(success, "True", SnapshotReason.LastRunSucceeded),
+                        result(lost, "False", SnapshotReason.SnapshotLost),
                         result(failure, "False", SnapshotReason.LastRunFailed),
                         result(runs.skipped(), "False", SnapshotReason.RunMissed))
                 .flatMap(Optional::stream)

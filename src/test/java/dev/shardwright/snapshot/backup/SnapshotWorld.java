@@ -35,6 +35,8 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     final List<String> events = new ArrayList<>();
     Optional<SnapshotRepository> repository = Optional.of(repository(false, "True"));
     LinkState clusterLookup = FOUND;
+    final List<Snapshot> others = new ArrayList<>();
+    final PresenceCheck presence = new PresenceCheck(namespace -> others.stream());
     Optional<String> changing = Optional.empty();
 
     /** @param spec lines of YAML */
@@ -69,7 +71,7 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     }
 
     final boolean complete() {
-        return run(SnapshotWorkflow::finished);
+        return run(run -> SnapshotWorkflow.finished(run, this, clusters(), presence));
     }
 
     final boolean delete() {

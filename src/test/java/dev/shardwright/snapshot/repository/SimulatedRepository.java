@@ -16,6 +16,7 @@ import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.workflow.StoppedException;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A SnapshotRepository in virtual time, and what it refers to. */
 public class SimulatedRepository extends SimulatedResource<SnapshotRepository, SnapshotRepositoryStatus>
@@ -40,6 +42,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     public Duration pause = Duration.ZERO;
 
     Optional<IdentitySupport> identitySupport = Optional.empty();
+    List<Pod> pods = List.of();
     Optional<String> changing = Optional.empty();
     Optional<String> uuid = Optional.of(FakeElasticsearch.UUID);
     final List<SnapshotRepository> others = new ArrayList<>();
@@ -117,6 +120,16 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     @Override
     public Set<String> members(SnapshotRepository repository) {
         return Set.copyOf(members);
+    }
+
+    @Override
+    public Set<String> readyPods(SnapshotRepository repository) {
+        return pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<Pod> readPods(SnapshotRepository repository) {
+        return pods;
     }
 
     @Override

@@ -35,6 +35,25 @@ class RetentionRuleTest {
         return days;
     }
 
+    /** A lost snapshot can come back, for example with its volume. */
+    @Test
+    void lostSnapshotsAreNotCountedAndGoOnlyWhenSuccessfulOnesWould() {
+        Scene scene = scene("{maxCount: 2}");
+        List.of(14, 16, 18, 19, 20, 21).forEach(day -> scene.ended(day(day), "False", "SnapshotLost"));
+        List.of(13, 15, 17).forEach(day -> scene.good(day(day)));
+
+        assertThat(deleted(scene)).containsExactly(13, 14);
+    }
+
+    @Test
+    void continuesOnStorageThatDoesNotLast() {
+        Scene scene = scene("{maxCount: 1}").repository("clusterRef: {name: es}\nfs: {location: /b}", "False");
+        scene.repositories.getFirst().getStatus().conditions().getFirst().setReason("StorageNotDurable");
+        List.of(20, 21).forEach(day -> scene.good(day(day)));
+
+        assertThat(deleted(scene)).containsExactly(20);
+    }
+
     private static String day(int day) {
         return "2026-11-%02dT02:00:00Z".formatted(day);
     }

@@ -26,6 +26,7 @@ class ScheduleStatusTest {
                 case "good" -> scene.good(due);
                 case "failed" -> scene.failed(due);
                 case "partial" -> scene.partial(due);
+                case "lost" -> scene.ended(due, "False", "SnapshotLost");
                 case "begun" -> scene.begun(due);
                 default -> assertThat(run).isEqualTo("-");
             }
@@ -45,6 +46,10 @@ class ScheduleStatusTest {
         "good good begun,False,False,RepositoryNotReady",
         "good good begun,Unknown,False,RepositoryNotReady",
         "good good good,False,True,LastRunSucceeded",
+        "good good lost,True,False,SnapshotLost",
+        "lost lost lost,True,False,SnapshotLost",
+        "lost lost good,True,True,LastRunSucceeded",
+        "good lost begun,True,False,RunUnderWay",
         "- - -,True,False,RunMissed"
     })
     void isProtectedByTheLastRun(String runs, String repository, String status, String reason) {
@@ -53,6 +58,25 @@ class ScheduleStatusTest {
         scene.settled(NOW);
         assertThat(scene.condition("Protected").getStatus()).isEqualTo(status);
         assertThat(scene.condition("Protected").getReason()).isEqualTo(reason);
+    }
+
+    @ParameterizedTest(name = "{0}, repository {1}")
+    @CsvSource({
+        "good good good,StorageNotDurable,StorageNotDurable",
+        "good good begun,StorageNotDurable,StorageNotDurable",
+        "good good good,SecondWriter,RepositoryNotReady",
+        "good good good,BucketMissing,RepositoryNotReady",
+        "good good good,NotVerified,RepositoryNotReady"
+    })
+    void isNotProtectedByStorageThatDoesNotKeepSnapshots(String runs, String ofRepository, String reason) {
+        Scene scene = scene(runs);
+        scene.repository("clusterRef: {name: es}\nfs: {location: /b}", "False");
+        scene.repositories.getFirst().getStatus().conditions().getFirst().setReason(ofRepository);
+        scene.settled(NOW);
+        for (String type : List.of("Ready", "Protected")) {
+            assertThat(scene.condition(type).getStatus()).isEqualTo("False");
+            assertThat(scene.condition(type).getReason()).isEqualTo(reason);
+        }
     }
 
     @Test

@@ -1,0 +1,114 @@
+package dev.shardwright.e2e.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.SharedFolder;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Backups are green only on storage that lasts, and only while their files exist. */
+@EndToEnd
+@Tag("full")
+@DisplayName("Storage of snapshots")
+class LastingStorageTest {
+    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final String SCHEDULE = "schedule: '* * * * *'\ntemplate: {spec: {repositoryRef: {name: %s}}}\n";
+
+    private Resources resources;
+
+    @Test
+    @DisplayName("an emptyDir and the data volume protect nothing, and a restart shows which snapshots are gone")
+    void restartOfTheOnlyNode(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("lasting");
+        ClusterManifest manifest = SharedFolder.in(namespace)
+                .mountedBy(ClusterManifest.load("single"))
+                .put("/config", "{path.repo: [/tmp/backup, /usr/share/elasticsearch/data/backup, /snapshots]}");
+        resources = new Resources(namespace);
+        repository("scratch", "relative");
+        repository("beside", "/usr/share/elasticsearch/data/backup");
+        repository("shared", SharedFolder.PATH);
+        Cluster cluster = namespace.apply(manifest).awaitGreen();
+        cluster.elastic().send("PUT", "/orders", "{\"settings\": {\"number_of_replicas\": 0}}");
+        cluster.elastic().index("orders", 10);
+
+        assertThat(awaitNotDurable("scratch")).startsWith("/tmp/backup/relative is on the emptyDir");
+        assertThat(awaitNotDurable("beside")).contains("the data volume");
+        resources.await(SnapshotRepository.class, "shared", "Ready", "True", "Verified", SOON);
+        List<String> schedules = List.of("scratch", "shared");
+        schedules.forEach(name -> resources.apply("SnapshotSchedule", name, SCHEDULE.formatted(name)));
+        resources.apply("Snapshot", "kept", "repositoryRef: {name: beside}");
+        schedules.forEach(this::suspendAfterARun);
+        resources.await(SnapshotSchedule.class, "scratch", "Protected", "False", "StorageNotDurable", SOON);
+        resources.await(SnapshotSchedule.class, "shared", "Protected", "True", "LastRunSucceeded", SOON);
+        resources.await(Snapshot.class, "kept", "Succeeded", "True", "Completed", SOON);
+        String onEmptyDir = lastSuccess("scratch");
+        String deleted = lastSuccess("shared");
+        String inRepository = resources.get(Snapshot.class, deleted).getStatus().snapshot();
+
+        cluster.elastic().send("DELETE", "/_snapshot/shared/" + inRepository, "");
+        namespace.apply(manifest.put("/update/restartTrigger", "now"));
+
+        resources.await(Snapshot.class, onEmptyDir, "Succeeded", "False", "SnapshotLost", SOON);
+        resources.await(Snapshot.class, deleted, "Succeeded", "False", "SnapshotLost", SOON);
+        resources.await(SnapshotSchedule.class, "shared", "Protected", "False", "SnapshotLost", SOON);
+        assertThat(resources.state(SnapshotRepository.class, "scratch", "Ready"))
+                .contains("False", "is on the emptyDir");
+        Waiting.until(
+                "no kept snapshot",
+                SOON,
+                () -> resources.state(SnapshotSchedule.class, "scratch", ""),
+                () -> resources.get(SnapshotSchedule.class, "scratch").getStatus().kept() == 0);
+
+        cluster.elastic().send("DELETE", "/orders", "");
+        resources.apply("Restore", "orders", "snapshotRef: {name: kept}\nindices: [orders]");
+        Waiting.until(
+                "the restore from the data volume",
+                SOON,
+                () -> resources.state(Restore.class, "orders", ""),
+                () -> resources.get(Restore.class, "orders").hasFinished());
+        assertThat(cluster.elastic().count("orders")).isEqualTo(10);
+    }
+
+    private void repository(String name, String location) {
+        resources.apply("SnapshotRepository", name, "clusterRef: {name: single}\nfs: {location: " + location + "}");
+    }
+
+    private String awaitNotDurable(String repository) {
+        return resources
+                .await(SnapshotRepository.class, repository, "Ready", "False", "StorageNotDurable", SOON)
+                .getMessage();
+    }
+
+    private void suspendAfterARun(String schedule) {
+        Waiting.until(
+                "a run of " + schedule,
+                SOON,
+                () -> resources.state(SnapshotSchedule.class, schedule, ""),
+                () -> lastSuccess(schedule) != null);
+        resources.apply("SnapshotSchedule", schedule, SCHEDULE.formatted(schedule) + "suspend: true");
+    }
+
+    private String lastSuccess(String schedule) {
+        return resources
+                .get(SnapshotSchedule.class, schedule)
+                .getStatus()
+                .lastSuccess()
+                .name();
+    }
+}
