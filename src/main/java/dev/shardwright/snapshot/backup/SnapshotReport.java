@@ -11,6 +11,7 @@ import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
@@ -161,9 +162,7 @@ final class SnapshotReport {
     }
 
     private static String shortened(String reason) {
-        return reason == null || reason.length() <= LONGEST_REASON
-                ? reason
-                : reason.substring(0, LONGEST_REASON - 1) + "…";
+        return reason == null ? null : ShortText.of(reason, LONGEST_REASON);
     }
 
     SnapshotStatus failed(SnapshotInfo info, Reason reason, String message) {
