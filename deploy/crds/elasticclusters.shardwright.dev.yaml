@@ -217,6 +217,16 @@ spec:
                           description: "Annotations of the Service, for example those\
                             \ a load balancer controller reads."
                           type: object
+                        externalTrafficPolicy:
+                          description: "Only for the types NodePort and LoadBalancer.\
+                            \ Local: a Kubernetes node sends requests only to its\
+                            \ own pods, which then see the address of the client.\
+                            \ Cluster: to all pods. Default: the value that another\
+                            \ client has set, or Cluster."
+                          enum:
+                            - Cluster
+                            - Local
+                          type: string
                         loadBalancerClass:
                           description: "Only for the type LoadBalancer: the controller\
                             \ that creates the load balancer, for example service.k8s.aws/nlb.\
@@ -238,6 +248,15 @@ spec:
                             format: cidr
                           maxItems: 100
                           type: array
+                        nodePort:
+                          description: "Only for the types NodePort and LoadBalancer:\
+                            \ the port on each Kubernetes node. It must be free, and\
+                            \ in the range of the Kubernetes cluster, usually 30000\
+                            \ to 32767. Default: the port that the Service has, or\
+                            \ one that Kubernetes selects."
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
                         pools:
                           description: "The names of the pools whose nodes get requests,\
                             \ for example all without the role master. Default: all\
@@ -279,6 +298,13 @@ spec:
                             || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)
                             && (!has(self.loadBalancerClass) || self.loadBalancerClass
                             == oldSelf.loadBalancerClass))'
+                        - fieldPath: .nodePort
+                          message: "nodePort needs type: NodePort or LoadBalancer"
+                          rule: (has(self.type) && self.type != 'ClusterIP') || !has(self.nodePort)
+                        - fieldPath: .externalTrafficPolicy
+                          message: "externalTrafficPolicy needs type: NodePort or\
+                            \ LoadBalancer"
+                          rule: (has(self.type) && self.type != 'ClusterIP') || !has(self.externalTrafficPolicy)
                     tls:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."
@@ -662,6 +688,16 @@ spec:
                             description: "Annotations of the Service, for example\
                               \ those a load balancer controller reads."
                             type: object
+                          externalTrafficPolicy:
+                            description: "Only for the types NodePort and LoadBalancer.\
+                              \ Local: a Kubernetes node sends requests only to its\
+                              \ own pods, which then see the address of the client.\
+                              \ Cluster: to all pods. Default: the value that another\
+                              \ client has set, or Cluster."
+                            enum:
+                              - Cluster
+                              - Local
+                            type: string
                           loadBalancerClass:
                             description: "Only for the type LoadBalancer: the controller\
                               \ that creates the load balancer, for example service.k8s.aws/nlb.\
@@ -683,6 +719,15 @@ spec:
                               format: cidr
                             maxItems: 100
                             type: array
+                          nodePort:
+                            description: "Only for the types NodePort and LoadBalancer:\
+                              \ the port on each Kubernetes node. It must be free,\
+                              \ and in the range of the Kubernetes cluster, usually\
+                              \ 30000 to 32767. Default: the port that the Service\
+                              \ has, or one that Kubernetes selects."
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
                           type:
                             description: "ClusterIP (default), NodePort or LoadBalancer."
                             enum:
@@ -713,6 +758,15 @@ spec:
                               || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)
                               && (!has(self.loadBalancerClass) || self.loadBalancerClass
                               == oldSelf.loadBalancerClass))'
+                          - fieldPath: .nodePort
+                            message: "nodePort needs type: NodePort or LoadBalancer"
+                            rule: (has(self.type) && self.type != 'ClusterIP') ||
+                              !has(self.nodePort)
+                          - fieldPath: .externalTrafficPolicy
+                            message: "externalTrafficPolicy needs type: NodePort or\
+                              \ LoadBalancer"
+                            rule: (has(self.type) && self.type != 'ClusterIP') ||
+                              !has(self.externalTrafficPolicy)
                       storage:
                         description: The volume of each node.
                         properties:

@@ -155,6 +155,16 @@ spec:
                           description: "Annotations of the Service, for example those\
                             \ a load balancer controller reads."
                           type: object
+                        externalTrafficPolicy:
+                          description: "Only for the types NodePort and LoadBalancer.\
+                            \ Local: a Kubernetes node sends requests only to its\
+                            \ own pods, which then see the address of the client.\
+                            \ Cluster: to all pods. Default: the value that another\
+                            \ client has set, or Cluster."
+                          enum:
+                            - Cluster
+                            - Local
+                          type: string
                         loadBalancerClass:
                           description: "Only for the type LoadBalancer: the controller\
                             \ that creates the load balancer, for example service.k8s.aws/nlb.\
@@ -176,6 +186,15 @@ spec:
                             format: cidr
                           maxItems: 100
                           type: array
+                        nodePort:
+                          description: "Only for the types NodePort and LoadBalancer:\
+                            \ the port on each Kubernetes node. It must be free, and\
+                            \ in the range of the Kubernetes cluster, usually 30000\
+                            \ to 32767. Default: the port that the Service has, or\
+                            \ one that Kubernetes selects."
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
                         type:
                           default: ClusterIP
                           description: "ClusterIP (default), NodePort or LoadBalancer."
@@ -207,6 +226,13 @@ spec:
                             || (has(self.loadBalancerClass) == has(oldSelf.loadBalancerClass)
                             && (!has(self.loadBalancerClass) || self.loadBalancerClass
                             == oldSelf.loadBalancerClass))'
+                        - fieldPath: .nodePort
+                          message: "nodePort needs type: NodePort or LoadBalancer"
+                          rule: (has(self.type) && self.type != 'ClusterIP') || !has(self.nodePort)
+                        - fieldPath: .externalTrafficPolicy
+                          message: "externalTrafficPolicy needs type: NodePort or\
+                            \ LoadBalancer"
+                          rule: (has(self.type) && self.type != 'ClusterIP') || !has(self.externalTrafficPolicy)
                     tls:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."

@@ -2,6 +2,8 @@ package dev.shardwright.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
@@ -25,6 +27,14 @@ import java.util.Map;
                 + " ClusterIP without the other loadBalancer fields, which deletes the load balancer and its address."
                 + " Then set type: LoadBalancer with the new class",
         fieldPath = ".loadBalancerClass")
+@ValidationRule(
+        value = HttpService.IS_EXTERNAL + " || !has(self.nodePort)",
+        message = "nodePort needs type: NodePort or LoadBalancer",
+        fieldPath = ".nodePort")
+@ValidationRule(
+        value = HttpService.IS_EXTERNAL + " || !has(self.externalTrafficPolicy)",
+        message = "externalTrafficPolicy needs type: NodePort or LoadBalancer",
+        fieldPath = ".externalTrafficPolicy")
 public record HttpService(
         @Default("ClusterIP") @JsonPropertyDescription("ClusterIP (default), NodePort or LoadBalancer.")
         Type type,
@@ -49,7 +59,20 @@ public record HttpService(
         @Size(max = 30)
         @JsonPropertyDescription("The names of the pools whose nodes get requests, for example all without the role"
                 + " master. Default: all pools. A change restarts no node.")
-        List<String> pools) {
+        List<String> pools,
+
+        @Min(1)
+        @Max(65535)
+        @JsonPropertyDescription("Only for the types NodePort and LoadBalancer: the port on each Kubernetes node. It must"
+                + " be free, and in the range of the Kubernetes cluster, usually 30000 to 32767. Default: the port that"
+                + " the Service has, or one that Kubernetes selects.")
+        Integer nodePort,
+
+        @JsonPropertyDescription("Only for the types NodePort and LoadBalancer. Local: a Kubernetes node sends requests"
+                + " only to its own pods, which then see the address of the client. Cluster: to all pods. Default: the"
+                + " value that another client has set, or Cluster.")
+        TrafficPolicy externalTrafficPolicy) {
+    static final String IS_EXTERNAL = "(has(self.type) && self.type != 'ClusterIP')";
 
     static final String IS_BALANCER = "(has(self.type) && self.type == 'LoadBalancer')";
 
@@ -57,6 +80,11 @@ public record HttpService(
         ClusterIP,
         NodePort,
         LoadBalancer
+    }
+
+    public enum TrafficPolicy {
+        Cluster,
+        Local
     }
 
     public HttpService {

@@ -30,6 +30,8 @@ import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.cache.BackgroundReads;
+import dev.shardwright.kubernetes.status.EventWriter;
+import dev.shardwright.kubernetes.status.WorkloadEdits;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -86,7 +88,7 @@ final class ClusterWiring implements AutoCloseable {
                         new ClientPodShell(client), api, BackgroundReads.threads("secure-settings"), clock))
                 : Optional.empty();
         watches = new ClusterWatches(monitor, certificates, upgrades, roles, loader, caches, directory);
-        applier = new Applier(api, caches);
+        applier = new Applier(api, caches, new WorkloadEdits(new EventWriter(client), clock));
         PendingDeletions deletions = new PendingDeletions();
         PlanExecutor executor = new PlanExecutor(
                 applier,

@@ -2,6 +2,8 @@ package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
+import dev.shardwright.cluster.resources.ImageName;
+import dev.shardwright.connection.ClusterEndpoint;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.KibanaConfiguration.Change;
 import dev.shardwright.kibana.plan.DeployedVersion;
@@ -102,12 +104,14 @@ final class ConfigurationRule {
     }
 
     private Optional<Finding> problemOfLogin() {
-        return cluster.acceptedLogin(view).isPresent()
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                KibanaReason.WaitingForCluster,
-                                "the nodes of the cluster do not know the user of Kibana yet: they load it within about two minutes"));
+        if (cluster.acceptedLogin(view).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> paused = cluster.access().link().asOptional().flatMap(ClusterEndpoint::paused);
+        return Optional.of(new Finding(
+                KibanaReason.WaitingForCluster,
+                paused.orElse(
+                        "the nodes of the cluster do not know the user of Kibana yet: they load it within about two minutes")));
     }
 
     private Optional<Finding> problemOfSettings(String field, Collection<String> names) {
@@ -199,7 +203,7 @@ final class ConfigurationRule {
     private boolean hasImageOfAnotherVersion(ElasticVersion kept) {
         return view.running().equals(Optional.of(kept))
                 && PodTemplateRule.ownImage(spec)
-                        .filter(image -> !image.contains(":" + kept))
+                        .filter(image -> !ImageName.of(image).has(kept.toString()))
                         .filter(image -> view.unchanged().stream()
                                 .flatMap(stored -> stored.template().getSpec().getContainers().stream())
                                 .noneMatch(container -> image.equals(container.getImage())))

@@ -13,6 +13,8 @@ import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.cache.ObjectCache;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
+import dev.shardwright.kubernetes.status.EventWriter;
+import dev.shardwright.kubernetes.status.WorkloadEdits;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -21,6 +23,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +41,11 @@ final class KibanaActions {
     private final ObjectCache caches;
     private final Applier applier;
 
-    KibanaActions(KubernetesClient client, ObjectCache caches) {
+    KibanaActions(KubernetesClient client, ObjectCache caches, InstantSource clock) {
         this.client = client;
         this.api = new ClientKubernetesApi(client);
         this.caches = caches;
-        this.applier = new Applier(api, caches);
+        this.applier = new Applier(api, caches, new WorkloadEdits(new EventWriter(client), clock));
     }
 
     KibanaOutcome act(Kibana kibana, KibanaPlan plan) {

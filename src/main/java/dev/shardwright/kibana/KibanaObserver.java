@@ -96,13 +96,13 @@ final class KibanaObserver {
                 target,
                 access.hasNewLogin(view) ? access.login(view) : Optional.empty(),
                 view.mayNeedKeys() || view.running().isEmpty(),
-                ElasticVersion.parse(view.spec().version()),
+                view.wantedVersion(Optional.empty()),
                 view.deployedVersion());
         return poll.latest(ResourceID.fromResource(view.kibana()), query, Intervals.ofAnswer(view, access));
     }
 
     private Optional<ElasticVersion> goal(KibanaView view, ClusterPoll.State facts) {
-        boolean newer = ElasticVersion.parse(view.spec().version())
+        boolean newer = view.wantedVersion(Optional.of(facts.versions().first()))
                 .filter(wanted -> wanted.compareTo(facts.versions().last()) > 0)
                 .isPresent();
         return newer && view.spec().clusterRef() != null

@@ -72,7 +72,7 @@ public final class KibanaReconciler implements Reconciler<Kibana>, AutoCloseable
         this.poll = new ClusterPoll(clock, signal::changed);
         this.link = new ClusterLink(client, clock, directory, signal::changed);
         this.observer = new KibanaObserver(client, caches, secrets, link, poll);
-        this.actions = new KibanaActions(client, caches);
+        this.actions = new KibanaActions(client, caches, clock);
         this.statuses = new StatusApply<>(client, Kibana::new);
         this.events = new EventWriter(client);
         this.errors = new ErrorReporter<>(client, clock, Kibana::new, KibanaStatus.class, "Ready");

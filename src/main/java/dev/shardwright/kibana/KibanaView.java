@@ -6,6 +6,7 @@ import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.OwnImage;
 import dev.shardwright.kibana.plan.Rollout;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kibana.resources.KibanaYml;
@@ -110,6 +111,17 @@ record KibanaView(
         return deployment()
                 .flatMap(found -> Rendering.version(found.getSpec().getTemplate()))
                 .or(() -> deployed.flatMap(Rendering::version));
+    }
+
+    /** @param cluster the version of the cluster, if it is known */
+    Optional<OwnImage> ownImage(Optional<ElasticVersion> cluster) {
+        return OwnImage.of(spec(), deployed.map(Rendering::template), cluster);
+    }
+
+    /** The version that the user asks for; empty if Kibana follows the cluster. */
+    Optional<ElasticVersion> wantedVersion(Optional<ElasticVersion> cluster) {
+        return ElasticVersion.parse(spec().version())
+                .or(() -> ownImage(cluster).flatMap(image -> image.impliedVersion(running())));
     }
 
     DeployedVersion deployedVersion() {

@@ -7,7 +7,7 @@ import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.Login;
-import dev.shardwright.kibana.plan.PodTemplateRule;
+import dev.shardwright.kibana.plan.OwnImage;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
@@ -64,15 +64,17 @@ record ObservedCluster(
 
     /** Only for a cluster that {@linkplain #isKnown is known}. */
     VersionRule versionRule(KibanaView view) {
+        Optional<ElasticVersion> ofCluster = facts().map(known -> known.versions().first());
+        Optional<OwnImage> image = view.ownImage(ofCluster);
         VersionRule rule = VersionRule.decide(
-                new VersionRule.Wanted(
-                        ElasticVersion.parse(view.spec().version()),
-                        PodTemplateRule.ownImage(view.spec()).isPresent()),
+                new VersionRule.Wanted(view.wantedVersion(ofCluster), image.isPresent()),
                 state(view),
                 view.deployedVersion(),
                 savedObjects(),
                 goal);
-        return new VersionRule(rule.version(), rule.finding().map(this::withProgress));
+        VersionRule result = new VersionRule(rule.version(), rule.finding().map(this::withProgress));
+        return image.map(own -> own.check(result, ElasticVersion.parse(view.spec().version()), view.running()))
+                .orElse(result);
     }
 
     /** Why a cluster that {@linkplain #isKnown is known} does not answer. */

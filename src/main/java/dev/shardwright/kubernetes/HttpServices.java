@@ -8,12 +8,13 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import java.util.Map;
+import java.util.Objects;
 
 /** Creates the Services that a spec configures: of a cluster, of a pool, and of a Kibana. */
 public final class HttpServices {
     private HttpServices() {}
 
-    /** A Service with ready pods only. Load balancer controllers set the other fields. */
+    /** A Service with ready pods only. Fields that the spec does not have are left to Kubernetes and other clients. */
     public static Service of(
             ObjectMetaBuilder metadata, HttpService wanted, Map<String, String> selector, ServicePort port) {
         return new ServiceBuilder()
@@ -22,8 +23,11 @@ public final class HttpServices {
                 .withType(wanted.type().name())
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())
                 .withLoadBalancerClass(wanted.loadBalancerClass())
+                .withExternalTrafficPolicy(Objects.toString(wanted.externalTrafficPolicy(), null))
                 .withSelector(selector)
-                .withPorts(port)
+                .withPorts(new ServicePortBuilder(port)
+                        .withNodePort(wanted.nodePort())
+                        .build())
                 .endSpec()
                 .build();
     }

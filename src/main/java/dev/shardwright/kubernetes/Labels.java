@@ -65,6 +65,10 @@ public final class Labels {
     /** Annotation on pods: their version of Elasticsearch. */
     public static final String VERSION = Names.GROUP + "/version";
 
+    /** Annotation in a pod template, by {@code kubectl rollout restart}. */
+    public static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
+    /** Annotation on a StatefulSet: the value of {@link #RESTARTED_AT} that restarts no pod, because it was there first. */
+    public static final String IGNORED_RESTART = Names.GROUP + "/ignored-restart";
     /** Annotation on a StatefulSet without pods: how many nodes it had before the cluster was hibernated. */
     public static final String HIBERNATED_REPLICAS = Names.GROUP + "/hibernated-replicas";
 

@@ -286,6 +286,59 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
     }
 
+    @ParameterizedTest
+    @CsvSource({"8.19.21, mine:8.19.20", "8.19.20, mine:8.19.21-2", "8.19.20, mine:9.5.0"})
+    void imageOfAnotherVersionIsRefusedAndThePodsStay(String version, String image) {
+        runs("8.19.20", "version: 8.19.20\nimage: mine:8.19.20");
+        upgradeCluster("8.19.21");
+        apply("version: " + version + "\nimage: " + image);
+        becomes("Stalled", "True InvalidSpec");
+        assertThat(condition("Stalled").getMessage()).contains(image, "spec.version is " + version);
+        assertThat(image()).isEqualTo("mine:8.19.20");
+        assertThat(live().getStatus().version()).isEqualTo("8.19.20");
+    }
+
+    @Test
+    void withoutAVersionKibanaHasThatOfItsImageAndNotThatOfTheCluster() {
+        runs("8.19.20", "image: mine:8.19.20");
+        upgradeCluster("8.19.21");
+        apply("image: mine:9.5.0");
+        becomes("Stalled", "True NewerThanCluster");
+        apply("image: mine:8.19.20");
+        becomes("Stalled", "False NoActionNeeded");
+        assertThat(deployment().getSpec().getTemplate().getMetadata().getAnnotations())
+                .containsEntry("shardwright.dev/version", "8.19.20");
+    }
+
+    @Test
+    void scaledDeploymentIsSetBackWithAnEventButARestartIsLeftAlone() {
+        runs("8.19.21", "");
+        edit(deployment(), live -> {
+            live.getSpec().getTemplate().getMetadata().getAnnotations().put("kubectl.kubernetes.io/restartedAt", "now");
+            return live;
+        });
+        catchUp();
+        edit(deployment(), live -> {
+            live.getSpec().setReplicas(3);
+            return live;
+        });
+        patiently().untilAsserted(() -> assertThat(
+                        client.v1().events().inNamespace(namespace).list().getItems())
+                .filteredOn(event -> event.getReason().equals("WorkloadEdited"))
+                .singleElement()
+                .satisfies(event -> assertThat(event.getMessage()).contains("scaled to 3", "spec.replicas")));
+        assertThat(deployment().getSpec().getReplicas()).isEqualTo(1);
+        assertThat(deployment().getSpec().getTemplate().getMetadata().getAnnotations())
+                .containsKey("kubectl.kubernetes.io/restartedAt");
+    }
+
+    @Test
+    void ownTagsAreNoVersions() {
+        runs("8.19.21", "image: mine:1.4.2");
+        apply("image: mine:8.0.0");
+        patiently().until(() -> image().equals("mine:8.0.0"));
+    }
+
     /** The status explains the problem, and running pods do not change. */
     @ParameterizedTest
     @CsvSource(

@@ -69,6 +69,11 @@ class ServiceFieldsCrdTest {
             delimiter = '|',
             value = {
                 "loadBalancerSourceRanges: [10.0.0.0/8] | loadBalancerSourceRanges needs type: LoadBalancer",
+                "nodePort: 30920 | nodePort needs type: NodePort or LoadBalancer",
+                "type: NodePort, nodePort: 0 | should be greater than or equal to 1",
+                "type: NodePort, nodePort: 65536 | should be less than or equal to 65535",
+                "type: ClusterIP, externalTrafficPolicy: Local | externalTrafficPolicy needs type: NodePort or LoadBalancer",
+                "type: NodePort, externalTrafficPolicy: local | supported values",
                 "type: NodePort, loadBalancerClass: a | loadBalancerClass needs type: LoadBalancer",
                 "type: LoadBalancer, loadBalancerClass: a b | loadBalancerClass must be a name",
                 "type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.1] | loadBalancerSourceRanges[0] in body must be of type cidr",

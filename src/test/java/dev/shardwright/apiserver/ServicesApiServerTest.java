@@ -56,6 +56,56 @@ class ServicesApiServerTest extends OperatorTest {
                         .isEmpty()));
     }
 
+    @Test
+    void nodePortAndTrafficPolicyAreSetOnEveryService() {
+        String service = "type: NodePort, externalTrafficPolicy: Local, nodePort: ";
+        create("es", withDataService("{" + service + "30011}") + "http: {service: {" + service + "30010}}");
+        applyKibana(service + "30012");
+        patiently().untilAsserted(() -> assertThat(List.of("es-http", "es-data-pool", "ui-kibana-http"))
+                .map(this::outside)
+                .containsExactly("30010 Local", "30011 Local", "30012 Local"));
+        assertNoMoreWrites();
+
+        update("es", SMALL + "http: {service: {type: NodePort}}");
+        patiently().untilAsserted(() -> assertThat(outside("es-http")).isEqualTo("30010 Cluster"));
+        update("es", SMALL);
+        patiently().untilAsserted(() -> assertThat(outside("es-http")).isEqualTo("null null"));
+    }
+
+    @Test
+    void patchedNodePortAndTrafficPolicyStay() {
+        create("es", SMALL + "http: {service: {type: NodePort}}");
+        patiently().until(() -> service("es-http") != null);
+        client.resource(service("es-http")).edit(live -> {
+            live.getSpec().getPorts().getFirst().setNodePort(30020);
+            live.getSpec().setExternalTrafficPolicy("Local");
+            return live;
+        });
+        update("es", SMALL + "http: {service: {type: LoadBalancer}}");
+        patiently().until(() -> service("es-http").getSpec().getType().equals("LoadBalancer"));
+        assertThat(outside("es-http")).isEqualTo("30020 Local");
+    }
+
+    @Test
+    void nodePortThatIsTakenOrOutOfRangeIsReported() {
+        String service = "{type: NodePort, nodePort: 30030}";
+        create("es", withDataService(service) + "http: {service: " + service + "}");
+        patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getMessage())
+                .contains("Service es-data-pool", "nodePort", "30030", "already allocated"));
+        update("es", SMALL + "http: {service: {type: NodePort, nodePort: 80}}");
+        patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getMessage())
+                .contains("Service es-http", "nodePort", "30000-32767"));
+        assertThat(outside("es-http")).isEqualTo("30030 Cluster");
+    }
+
+    private String outside(String name) {
+        Service service = service(name);
+        return service == null
+                ? "missing"
+                : service.getSpec().getPorts().getFirst().getNodePort() + " "
+                        + service.getSpec().getExternalTrafficPolicy();
+    }
+
     /** The CRD cannot refuse this: the operator has not seen the type ClusterIP in between. */
     @Test
     void serviceWithAnotherClassIsReportedAndCanBeReplaced() {

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import static dev.shardwright.elasticsearch.answer.Outcome.required;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.answer.Done;
@@ -33,11 +34,11 @@ class HttpChangesTest extends OneServerTest {
 
     private static Stream<Change> changes() {
         return Stream.of(
-                new Change("drain", api -> api.drain(Set.of("b", "a")), DetailAnswers.ACKNOWLEDGED),
-                new Change("exclude", api -> api.excludeFromVoting("m 1"), ""),
-                new Change("clear", HttpElasticsearch::clearVotingExclusions, ""),
-                new Change("register", api -> api.registerRestart("n/1", "a \"new\" image"), "{\"acknowledged\":true}"),
-                new Change("forget", api -> api.forgetShutdown("n1"), "{\"acknowledged\":true}"),
+                new Change("drain", api -> required(api.drain(Set.of("b", "a"))), DetailAnswers.ACKNOWLEDGED),
+                new Change("exclude", api -> required(api.excludeFromVoting("m 1")), ""),
+                new Change("clear", api -> required(api.clearVotingExclusions()), ""),
+                new Change("register", api -> required(api.registerRestart("n/1", "a \"new\" image")), "{\"acknowledged\":true}"),
+                new Change("forget", api -> required(api.forgetShutdown("n1")), "{\"acknowledged\":true}"),
                 new Change("reload", api -> api.reloadSecureSettings("a1"), DetailAnswers.RELOADED));
     }
 
@@ -97,6 +98,17 @@ class HttpChangesTest extends OneServerTest {
         assertThat(failure(change.made().apply(api)).problem()).isEqualTo(problem);
     }
 
+    static Stream<Change> steps() {
+        return changes().filter(change -> !change.name().equals("reload"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("steps")
+    void aRefusalHasTheReasonOfElasticsearch(Change change) {
+        server.answers(400, DetailAnswers.error("illegal_argument_exception", "unknown setting [archived.a.b]", 400));
+        assertThat(failure(change.made().apply(api)).message()).contains("unknown setting [archived.a.b]");
+    }
+
     static Stream<Arguments> withBodies() {
         return changes().filter(change -> !change.answer().isEmpty()).flatMap(change -> Stream.of(
                         "", "{}", "[]", "{\"acknowledged\":\"true\"}")
@@ -133,8 +145,8 @@ class HttpChangesTest extends OneServerTest {
     @MethodSource("votes")
     void aRecordedExclusionNeedNotTakeEffectAtOnce(int status, String body, boolean done) {
         server.answers(status, body);
-        assertThat(api.excludeFromVoting("m-0").asOptional().isPresent()).isEqualTo(done);
-        assertThat(api.clearVotingExclusions().asOptional()).isEmpty();
+        assertThat(required(api.excludeFromVoting("m-0")).asOptional().isPresent()).isEqualTo(done);
+        assertThat(required(api.clearVotingExclusions()).asOptional()).isEmpty();
     }
 
     @Test
@@ -142,8 +154,8 @@ class HttpChangesTest extends OneServerTest {
         server.answers(
                 404,
                 DetailAnswers.error("resource_not_found_exception", "node [n1] is not currently shutting down", 404));
-        assertThat(api.forgetShutdown("n1").asOptional()).isPresent();
-        assertThat(api.registerRestart("n1", "x").asOptional()).isEmpty();
+        assertThat(required(api.forgetShutdown("n1")).asOptional()).isPresent();
+        assertThat(required(api.registerRestart("n1", "x")).asOptional()).isEmpty();
     }
 
     static Stream<String> badReloads() {

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.KubernetesAction;
+import dev.shardwright.cluster.resources.RestartRequest;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -19,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,6 +109,16 @@ public final class KubernetesActions {
     /** Changes labels of a pod. A null removes one. */
     List<ApplyFailure> label(Pod pod, Map<String, String> labels) {
         return patch(pod, labels, Map.of());
+    }
+
+    /**
+     * Marks a StatefulSet of an earlier operator version while the spec is not applied, so that a restart that is requested
+     * in the meantime counts. After an error, the next reconcile tries again.
+     */
+    void markIgnoredRestart(StatefulSet set) {
+        if (Labels.annotation(set, Labels.IGNORED_RESTART).isEmpty()) {
+            patch(set, Map.of(), Map.of(Labels.IGNORED_RESTART, RestartRequest.ignored(set)));
+        }
     }
 
     /** The versions of those of the desired Secrets that exist, by name. */

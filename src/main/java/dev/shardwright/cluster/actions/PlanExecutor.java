@@ -113,6 +113,7 @@ public final class PlanExecutor {
         if (!plan.mayMaintain()) {
             endRevokedLogins(cluster, credentials).ifPresent(failures::add);
         }
+        seen.statefulSets().forEach(actions::markIgnoredRestart);
         if (hasZonesForPods(cluster, seen)) {
             apply(failures, cluster, new ClusterObjects(cluster).zones(seen.zones()));
         }

@@ -36,10 +36,14 @@ public final class ClusterReadings {
     /** Which of these reads requests missing versions instead of the health. */
     private static final int RETRY_VERSIONS_AT = 3;
 
+    /** Which of them requests the persistent and transient settings instead. */
+    private static final int DYNAMIC_SETTINGS_AT = 2;
+
     private final InstantSource clock;
     private final DetailsReader detailsReader;
     private final EnumSet<Part> due = EnumSet.noneOf(Part.class);
     private final WaitingShard waitingShard = new WaitingShard();
+    private final NodeSetups setups = new NodeSetups();
     private Optional<Read<ClusterHealth>> health = Optional.empty();
     private Optional<Read<ClusterView>> view = Optional.empty();
     private Optional<Details> details = Optional.empty();
@@ -60,7 +64,8 @@ public final class ClusterReadings {
         VIEW,
         /** Contains a view, too. */
         DETAILS,
-        VERSIONS
+        VERSIONS,
+        DYNAMIC_SETTINGS
     }
 
     /** How much is read. */
@@ -97,6 +102,7 @@ public final class ClusterReadings {
                         case VIEW -> take(api.view(), value -> use(asked, value));
                         case DETAILS -> take(detailsReader.read(api, depth == Depth.SIZES), this::use);
                         case VERSIONS -> take(api.versions(), this::use);
+                        case DYNAMIC_SETTINGS -> take(api.dynamicSettings(), setups::use);
                     };
             if (part == Part.DETAILS) {
                 detailsTook = Duration.between(asked, clock.instant());
@@ -116,6 +122,7 @@ public final class ClusterReadings {
             return Optional.of(new Failure<Void>(
                     FailureKind.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
+        setups.update(api, view.orElseThrow().value.nodes(), clock.instant());
         details.ifPresent(read ->
                 waitingShard.update(api, read, health.orElseThrow().value.numberOfDataNodes()));
         return Optional.empty();
@@ -150,7 +157,9 @@ public final class ClusterReadings {
                         node.id(),
                         Optional.ofNullable(versions.get(node.ephemeralId())),
                         node.roles(),
-                        node.attributes()))
+                        node.attributes(),
+                        setups.of(node),
+                        setups.overridden(node)))
                 .toList();
         return Optional.of(new Known(
                 health.get().at.isBefore(view.get().at) ? health.get().at : view.get().at,
@@ -190,6 +199,8 @@ public final class ClusterReadings {
             sinceView++;
             if (sinceView > HEALTHS_PER_VIEW) {
                 due.add(Part.VIEW);
+            } else if (sinceView == DYNAMIC_SETTINGS_AT && setups.hasAny()) {
+                due.add(Part.DYNAMIC_SETTINGS);
             } else {
                 due.add(sinceView == RETRY_VERSIONS_AT && someVersionUnknown() ? Part.VERSIONS : Part.HEALTH);
             }

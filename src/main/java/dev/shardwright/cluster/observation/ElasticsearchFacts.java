@@ -1,13 +1,16 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
@@ -23,7 +26,8 @@ import java.util.Optional;
  *
  * @param known the last complete facts. They are kept after a failed poll, but then only for display
  * @param pollFailure the error of the last poll; empty if it succeeded
- * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds
+ * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds,
+ *     and when no such change is requested any more
  */
 public record ElasticsearchFacts(
         Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
@@ -132,12 +136,26 @@ public record ElasticsearchFacts(
      * @param version the version that it runs; empty if it did not report one
      * @param roles its Elasticsearch roles, sorted
      * @param attributes its attributes; empty if they are not known, because every node has some
+     * @param setup with what it was started; empty if it did not report that
+     * @param overridden those of its settings that a persistent or transient setting replaces, with that value
      */
     public record Node(
-            String name, String id, Optional<String> version, List<String> roles, Map<String, String> attributes) {
+            String name,
+            String id,
+            Optional<String> version,
+            List<String> roles,
+            Map<String, String> attributes,
+            Optional<NodeSetup> setup,
+            Map<String, String> overridden) {
         public Node {
             roles = List.copyOf(roles);
             attributes = Map.copyOf(attributes);
+        }
+
+        /** A node whose setup is not known. */
+        public Node(
+                String name, String id, Optional<String> version, List<String> roles, Map<String, String> attributes) {
+            this(name, id, version, roles, attributes, Optional.empty(), Map.of());
         }
 
         /** The UID of its pod; empty if it did not report one. */
@@ -215,8 +233,14 @@ public record ElasticsearchFacts(
      *
      * @param message one sentence for users, without secrets
      * @param at when it was tried
+     * @param refusal the answer of Elasticsearch, if it will refuse the same request again
      */
-    public record StepFailure(String message, Instant at) {}
+    public record StepFailure(ElasticsearchStep step, String message, Instant at, Optional<ErrorResponse> refusal) {
+        /** Whether one of these steps is of the same kind. */
+        public boolean isOfOneOf(List<ElasticsearchStep> steps) {
+            return steps.stream().anyMatch(step.getClass()::isInstance);
+        }
+    }
 
     /** Facts that decisions may use: the last poll succeeded, and no part of them is older than {@code maxAge}. */
     public Optional<Known> fresh(Instant now, Duration maxAge) {
@@ -238,6 +262,10 @@ public record ElasticsearchFacts(
                         .isPresent();
     }
 
+    ElasticsearchFacts with(Optional<StepFailure> failure) {
+        return new ElasticsearchFacts(known, pollFailure, failure);
+    }
+
     /** The same facts without shards and settings. */
     public ElasticsearchFacts withoutDetails() {
         return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure);
@@ -250,6 +278,6 @@ public record ElasticsearchFacts(
         boolean sameKnown = (known.isPresent() && other.known.isPresent())
                 ? known.get().meansTheSameAs(other.known.get())
                 : (known.isEmpty() && other.known.isEmpty());
-        return sameFailure && sameKnown && stepFailure.isPresent() == other.stepFailure.isPresent();
+        return sameFailure && sameKnown && stepFailure.map(StepFailure::refusal).equals(other.stepFailure.map(StepFailure::refusal));
     }
 }

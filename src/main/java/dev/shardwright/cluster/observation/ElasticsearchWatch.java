@@ -2,7 +2,6 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ClusterReadings.Depth;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -113,7 +112,7 @@ final class ElasticsearchWatch {
     synchronized void request(List<ElasticsearchStep> steps) {
         requested = Optional.of(new Requested(List.copyOf(steps), clock.instant()));
         awaited = true;
-        facts = facts.withoutDetails();
+        facts = facts.withoutDetails().with(facts.stepFailure().filter(failure -> failure.isOfOneOf(steps)));
         if (!pausesAfterSteps) {
             schedule(Duration.ZERO);
         }
@@ -209,10 +208,10 @@ final class ElasticsearchWatch {
     private ElasticsearchFacts afterSteps(PollInput input) {
         ElasticsearchFacts before = input.before();
         if (input.steps().isEmpty()) {
-            return before;
+            // A plan that has steps asks for details, so the step that failed is no longer needed.
+            return input.depth().hasDetails() ? before : before.with(Optional.empty());
         }
-        Optional<StepFailure> pollFailure = runner.run(input.steps(), () -> reader.connection(input.target()));
-        return new ElasticsearchFacts(before.known(), before.pollFailure(), pollFailure);
+        return before.with(runner.run(input.steps(), () -> reader.connection(input.target())));
     }
 
     /** Stores the result of a poll. Returns whether its meaning has changed, or a plan waits for it. */

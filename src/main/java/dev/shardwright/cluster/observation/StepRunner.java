@@ -1,14 +1,20 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome.Refused;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply.Answer;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
@@ -17,9 +23,12 @@ import org.jboss.logging.Logger;
 final class StepRunner {
     private static final Logger LOG = Logger.getLogger(StepRunner.class);
 
+    /** Only a user ends a refusal, and each attempt is a task of the elected master. */
+    private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
+
     private final String cluster;
     private final InstantSource clock;
-    private final Set<Class<?>> failing = new HashSet<>(); // kinds of steps, so that each is logged once
+    private final Map<Class<?>, StepFailure> failing = new HashMap<>(); // by kind of step, so that each is logged once
 
     /** @param cluster namespace and name, for the log */
     StepRunner(String cluster, InstantSource clock) {
@@ -28,35 +37,63 @@ final class StepRunner {
     }
 
     /**
-     * Runs them in order, up to the first that fails.
+     * Runs them in order, up to the first that fails. After a refusal, registrations are still removed: the refusal lasts,
+     * and they keep pods unready.
      *
      * @return why it failed; empty if all succeeded
      */
     Optional<StepFailure> run(List<ElasticsearchStep> steps, Supplier<ElasticsearchApi> api) {
+        Optional<StepFailure> first = Optional.empty();
         for (ElasticsearchStep step : steps) {
-            Optional<String> failure = failureOf(step, api);
-            if (failure.isPresent()) {
-                String message = named(step) + " failed: " + failure.get();
-                if (failing.add(step.getClass())) {
-                    LOG.infof("%s: %s", cluster, message);
-                }
-                return Optional.of(new StepFailure(message, clock.instant()));
+            if (first.isEmpty()) {
+                first = run(step, api);
+            } else if (first.get().refusal().isPresent() && step instanceof ElasticsearchStep.ForgetShutdown) {
+                run(step, api);
             }
-            failing.remove(step.getClass());
-            LOG.infof("%s: %s", cluster, named(step));
         }
-        return Optional.empty();
+        return first;
     }
 
-    private Optional<String> failureOf(ElasticsearchStep step, Supplier<ElasticsearchApi> api) {
+    private Optional<StepFailure> run(ElasticsearchStep step, Supplier<ElasticsearchApi> api) {
+        StepFailure last = failing.get(step.getClass());
+        if (last != null
+                && last.refusal().isPresent()
+                && last.step().equals(step)
+                && clock.instant().isBefore(last.at().plus(PAUSE_AFTER_REFUSAL))) {
+            return Optional.of(last);
+        }
+        Optional<StepFailure> failure = send(step, api);
+        if (failure.isEmpty()) {
+            failing.remove(step.getClass());
+            LOG.infof("%s: %s", cluster, named(step));
+        } else if (failing.put(step.getClass(), failure.get()) == null) {
+            LOG.infof("%s: %s", cluster, failure.get().message());
+        }
+        return failure;
+    }
+
+    private Optional<StepFailure> send(ElasticsearchStep step, Supplier<ElasticsearchApi> api) {
         try {
-            return step.execute(api.get()) instanceof Failure<?> failure
-                    ? Optional.of(failure.message())
-                    : Optional.empty();
+            return switch (step.execute(api.get())) {
+                case Failure<Outcome<Done>> failure -> failed(step, failure.message(), Optional.empty());
+                case Answer<Outcome<Done>>(Refused<Done>(var why)) ->
+                    failed(step, reasonOf(why), Optional.of(why).filter(ErrorResponse::isPermanent));
+                case Answer<Outcome<Done>> accepted -> Optional.empty();
+            };
         } catch (RuntimeException | Error e) {
             LOG.errorf(e, "internal error while changing Elasticsearch cluster %s", cluster);
-            return Optional.of("internal error in the operator (" + e.getClass().getSimpleName() + ").");
+            return failed(step, "internal error in the operator (" + e.getClass().getSimpleName() + ").", Optional.empty());
         }
+    }
+
+    private Optional<StepFailure> failed(ElasticsearchStep step, String why, Optional<ErrorResponse> refusal) {
+        return Optional.of(new StepFailure(step, named(step) + " failed: " + why, clock.instant(), refusal));
+    }
+
+    private static String reasonOf(ErrorResponse error) {
+        String outer = error.reason().isEmpty() ? error.type() : error.reason();
+        return "Elasticsearch answers: "
+                + outer + (error.causes().isEmpty() ? "" : " (" + error.causes().getLast() + ")");
     }
 
     private static String named(ElasticsearchStep step) {

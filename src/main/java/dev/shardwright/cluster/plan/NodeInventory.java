@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.resources.RestartRequest;
 import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Labels;
@@ -142,6 +143,11 @@ final class NodeInventory {
         }
         if (!Observation.revisionOf(pod).equals(revisions.get(pool))) {
             return Optional.of(RestartReason.SpecChanged);
+        }
+        if (seen.statefulSet(pool)
+                .filter(set -> RestartRequest.isPending(cluster, set, pod))
+                .isPresent()) {
+            return Optional.of(RestartReason.Requested);
         }
         if (seen.secureSettingsChange()
                 .filter(change -> SecureSettingsReload.isOverdue(pod, change, now))

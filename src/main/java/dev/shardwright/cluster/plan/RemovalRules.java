@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** Rules for a node that must be removed: first its shards, then the order in the pool. */
 final class RemovalRules {
     private static final int MOST = 5;
+    private static final String NOT_DRAINED = "its drain has not started";
 
     private RemovalRules() {}
 
@@ -66,18 +67,22 @@ final class RemovalRules {
     static Optional<String> drainInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
         List<ShardCopy> shards = s.shards().on(node.name());
         if (!shards.isEmpty()) {
-            return Optional.of("its shards are being moved to other nodes: " + shards.size() + " left ("
-                    + describe(shards) + ")" + whyNoShardMoves(node, shards, s, chosen));
+            String left = shards.size() + " left (" + describe(shards) + ")";
+            String moving = "its shards are being moved to other nodes: " + left;
+            return Optional.of(
+                    s.isDraining(node)
+                            ? moving + whyNoShardMoves(node, shards, s, chosen)
+                            : FailedStep.orElse(s, NOT_DRAINED, "is about to be drained: " + left));
         }
         return !node.holdsShards() || node.member().isEmpty() || s.isDraining(node)
                 ? Optional.empty()
-                : Optional.of("is about to be drained");
+                : Optional.of(FailedStep.orElse(s, NOT_DRAINED, "is about to be drained"));
     }
 
     /** Why none of the shards of a drained node moves; empty if one does. */
     private static String whyNoShardMoves(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
         boolean moves = shards.stream().anyMatch(ShardCopy::isMoving);
-        if (moves || !s.isDraining(node)) {
+        if (moves) {
             return "";
         }
         return "; none of them is moving"

@@ -9,6 +9,11 @@ enum RestartReason {
             "its volume claim was deleted, and it needs a new volume"),
     /** Its pod was created from an earlier spec. */
     SpecChanged("runs an earlier spec", "is restarted with the changed spec", "the spec has changed"),
+    /** A user ran kubectl rollout restart for its StatefulSet. */
+    Requested(
+            "RolloutRestart: kubectl rollout restart has requested its restart",
+            "RolloutRestart: is restarted as kubectl rollout restart has requested",
+            "kubectl rollout restart has requested it"),
     /** It did not reload changed secure settings while it ran. */
     SecureSettings(
             "SecureSettings: it could not reload the changed secure settings",

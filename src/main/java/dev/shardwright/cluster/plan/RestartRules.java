@@ -3,8 +3,11 @@ package dev.shardwright.cluster.plan;
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 import static dev.shardwright.api.NodePlanStatus.Intent.Restart;
 
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
@@ -67,8 +70,17 @@ final class RestartRules {
                 .filter(n -> !n.isMasterEligible() && n.hasBeenMember())
                 .filter(n -> n.member()
                         .flatMap(ElasticsearchFacts.Node::version)
-                        .filter(s.cluster().getSpec().version()::equals)
+                        .filter(version -> version.equals(s.cluster().getSpec().version()) || hasFinalImage(n, s))
                         .isEmpty());
+    }
+
+    /** Such a node runs the version that the master nodes will get, even if the image has another one than the spec. */
+    private static boolean hasFinalImage(NodeView node, PlanContext s) {
+        ElasticClusterSpec spec = s.cluster().getSpec();
+        return node.is(Intent.Keep)
+                && spec.image() != null
+                && spec.nodePools().stream()
+                        .allMatch(pool -> ImageName.ownOf(spec, pool).equals(Optional.of(spec.image())));
     }
 
     /**
@@ -223,7 +235,10 @@ final class RestartRules {
             case Shutdowns.Registered(var entries) ->
                 entries.stream().anyMatch(e -> ShutdownPlanner.isOurs(e) && isOf(e, node))
                         ? Optional.empty()
-                        : Optional.of("its restart is being registered with Elasticsearch");
+                        : Optional.of(FailedStep.orElse(
+                                s,
+                                "its restart is not registered",
+                                "its restart is being registered with Elasticsearch"));
         };
     }
 

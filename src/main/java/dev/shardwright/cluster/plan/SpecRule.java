@@ -46,6 +46,8 @@ public enum SpecRule {
     NodePoolsIncomplete(SpecRule::nodePoolsIncomplete),
     /** A new cluster needs nodes for data streams, because Elasticsearch creates some by itself. */
     HotTierMissing(SpecRule::hotTierMissing),
+    /** An own image must contain the version of the spec. */
+    ImageOfOtherVersion(ImageRule::check),
     /** The operator must support the version, and Elasticsearch must support the upgrade to it. */
     UnsupportedVersion(SpecRule::unsupportedVersion),
     /** Nodes of a running pool must keep the role master, the ability to be elected, and the last data role. */
@@ -144,7 +146,7 @@ public enum SpecRule {
                 && seen.claims().isEmpty();
     }
 
-    private static boolean hasFormed(ElasticCluster cluster) {
+    static boolean hasFormed(ElasticCluster cluster) {
         return cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
     }
 
@@ -157,15 +159,25 @@ public enum SpecRule {
             return List.of(invalid("spec.version: " + wanted.get()
                     + " is not supported by this operator: use 7.17.x, 8.x.y or 9.x.y"));
         }
+        List<ElasticVersion> running = running(cluster, seen).distinct().toList();
+        // All nodes run what the image contains, so a change of anything else cannot change their version.
+        if (running.size() == 1
+                && running.getFirst().major() == wanted.get().major()
+                && ImageRule.isDeployed(cluster, seen)) {
+            return List.of();
+        }
+        String ofImage = ImageRule.falseVersions(seen).isEmpty()
+                ? ""
+                : ". Nodes got their version from spec.image: keep version and image the same";
         // Nodes cannot go back, so the order of releases never stops an upgrade that has begun.
         boolean begun = Stream.concat(
-                        running(cluster, seen), seen.versions().stream().flatMap(v -> ElasticVersion.parse(v).stream()))
+                        running.stream(), seen.versions().stream().flatMap(v -> ElasticVersion.parse(v).stream()))
                 .anyMatch(v -> VersionPath.continues(v, wanted.get()));
-        return running(cluster, seen)
+        return running.stream()
                 .map(v -> begun ? VersionPath.incompatibility(v, wanted.get()) : VersionPath.refusal(v, wanted.get()))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .map(message -> List.of(invalid("spec.version: " + message)))
+                .map(message -> List.of(invalid("spec.version: " + message + ofImage)))
                 .orElse(List.of());
     }
 

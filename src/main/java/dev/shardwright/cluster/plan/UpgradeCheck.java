@@ -7,9 +7,11 @@ import static java.util.stream.Collectors.toList;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.cluster.resources.RemovedSettings;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.index.IndexSupport;
 import dev.shardwright.elasticsearch.upgrade.Deprecations;
@@ -66,6 +68,8 @@ final class UpgradeCheck {
         if (wanted.major() > running.major()) {
             check.indices();
             check.settings();
+            check.clusterSettings();
+            check.archivedIndexSettings();
             check.deprecations();
         }
         check.builtForRunningVersion();
@@ -133,6 +137,45 @@ final class UpgradeCheck {
         }
     }
 
+    /** While a cluster has an archived setting, it refuses all changes of its settings, which drains need. */
+    private void clusterSettings() {
+        List<String> archived = facts.clusterSettings().stream()
+                .filter(UpgradeFacts::isArchived)
+                .toList();
+        if (!archived.isEmpty()) {
+            obstacles.add("the cluster has archived settings, and refuses every change of its settings: "
+                    + listed(archived) + ". Remove them: " + DynamicSettings.REMOVE_ARCHIVED);
+        }
+        List<String> gone = facts.clusterSettings().stream()
+                .filter(key -> RemovedSettings.contain(key, running.major(), wanted.major()))
+                .sorted()
+                .toList();
+        if (!gone.isEmpty()) {
+            obstacles.add("Elasticsearch " + wanted.major() + " would archive these settings of the cluster, and then"
+                    + " refuse every change of its settings: " + listed(gone) + ". Remove them: "
+                    + DynamicSettings.removal(gone));
+        }
+    }
+
+    /** Users cannot change the indices of Elasticsearch's own features, so these do not prevent the upgrade. */
+    private void archivedIndexSettings() {
+        for (boolean system : List.of(false, true)) {
+            List<String> indices = facts.indices().stream()
+                    .filter(index -> index.system() == system && !index.archived().isEmpty())
+                    .map(index -> index.name() + " (" + listed(index.archived()) + ")")
+                    .toList();
+            if (indices.isEmpty()) {
+                continue;
+            }
+            String found = "these indices have archived settings, and refuse changes of their settings: " + listed(indices);
+            if (system) {
+                notes.add(found);
+            } else {
+                obstacles.add(found + ". Remove them: PUT /<index>/_settings {\"archived.*\": null}");
+            }
+        }
+    }
+
     /**
      * Findings about settings of the nodes concern the configuration with which they run now. The new version gets the one in
      * the spec, so only settings that are still there matter.
@@ -188,7 +231,7 @@ final class UpgradeCheck {
         boolean decided = spec.version().equals(wanted.toString());
         List<String> target = decided ? obstacles : notes;
         String otherwise = decided ? "" : " together with spec.version";
-        if (spec.image() != null && spec.image().contains(":" + running)) {
+        if (isImageOf(running, spec)) {
             target.add("spec.image is an image of " + running + ". Change it to one of " + wanted + otherwise);
         }
         List<String> plugins = spec.plugins().stream()
@@ -199,6 +242,10 @@ final class UpgradeCheck {
             target.add("spec.plugins: these plugins are made for " + running + ": " + listed(plugins)
                     + ". Change them to those for " + wanted + otherwise);
         }
+    }
+
+    static boolean isImageOf(ElasticVersion version, ElasticClusterSpec spec) {
+        return spec.image() != null && ImageName.of(spec.image()).version().equals(Optional.of(version));
     }
 
     /** Elasticsearch does not allocate replicas to such a node, also not those that it held before its restart. */

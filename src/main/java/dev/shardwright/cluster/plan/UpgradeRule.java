@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,6 +47,13 @@ public final class UpgradeRule {
         return bootstrap.isOver()
                 && (cluster.getSpec().update().check() != null
                         || upgrade(cluster, seen).isPresent());
+    }
+
+    /** Whether the check names spec.image, together with all other obstacles. */
+    static boolean namesImage(ElasticCluster cluster, Observation seen) {
+        return upgrade(cluster, seen)
+                .filter(upgrade -> UpgradeCheck.isImageOf(upgrade.running, cluster.getSpec()))
+                .isPresent();
     }
 
     /** Why the upgrade in the spec does not start; empty if it may, or if there is none. */
@@ -135,6 +143,7 @@ public final class UpgradeRule {
         Optional<ElasticVersion> wanted = ElasticVersion.parse(cluster.getSpec().version());
         if (wanted.isEmpty()
                 || cluster.getSpec().update().ignoreRules().contains(OverridableRule.UpgradeBlocked)
+                || ImageRule.isDeployed(cluster, seen)
                 || running(cluster, seen)
                         .anyMatch(v -> v.major() >= wanted.get().major())) {
             return Optional.empty();
@@ -147,8 +156,11 @@ public final class UpgradeRule {
 
     /** The versions that nodes run, or will run when their pods are created again. */
     private static Stream<ElasticVersion> running(ElasticCluster cluster, Observation seen) {
+        Set<String> disproved = ImageRule.falseVersions(seen);
         return Stream.concat(
                 SpecRule.running(cluster, seen),
-                seen.versions().stream().flatMap(version -> ElasticVersion.parse(version).stream()));
+                seen.versions().stream()
+                        .filter(version -> !disproved.contains(version))
+                        .flatMap(version -> ElasticVersion.parse(version).stream()));
     }
 }

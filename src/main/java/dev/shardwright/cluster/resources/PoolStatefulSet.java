@@ -53,7 +53,8 @@ public final class PoolStatefulSet {
                 revision.hash(),
                 replicas,
                 hibernatedReplicas,
-                revision.template(),
+                RestartRequest.ignored(existing),
+                existing.map(set -> RestartRequest.keptIn(revision, set)).orElse(revision.template()),
                 existing.map(PoolStatefulSet::sameClaim).orElseGet(() -> claim(cluster, pool)));
     }
 
@@ -70,6 +71,7 @@ public final class PoolStatefulSet {
                 existing.getMetadata().getAnnotations().getOrDefault(Labels.REVISION, ""),
                 replicas,
                 hibernatedReplicas,
+                RestartRequest.ignored(existing),
                 existing.getSpec().getTemplate(),
                 sameClaim(existing));
     }
@@ -144,12 +146,14 @@ public final class PoolStatefulSet {
             String revision,
             int replicas,
             Optional<Integer> hibernatedReplicas,
+            String ignoredRestart,
             PodTemplateSpec template,
             PersistentVolumeClaim claim) {
         String name = cluster.getMetadata().getName();
         boolean delete = cluster.getSpec().volumeRetention() == VolumeRetention.Delete;
         Map<String, String> annotations = new HashMap<>();
         annotations.put(Labels.REVISION, revision);
+        annotations.put(Labels.IGNORED_RESTART, ignoredRestart);
         hibernatedReplicas.ifPresent(n -> annotations.put(Labels.HIBERNATED_REPLICAS, String.valueOf(n)));
         return new StatefulSetBuilder()
                 .withMetadata(Ownership.metadata(cluster, Names.statefulSet(name, pool))

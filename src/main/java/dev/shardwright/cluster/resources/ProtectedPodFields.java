@@ -5,7 +5,6 @@ import static dev.shardwright.kubernetes.pods.UserContainers.each;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.pods.TemplateOverlay;
@@ -237,8 +236,8 @@ public final class ProtectedPodFields {
                         .ifPresent(why -> overrides("`" + name + "` in command or args", why)));
         String version = cluster.getSpec().version();
         String image = Optional.ofNullable(container.getImage()).orElse("");
-        ElasticVersion.parse(image.replaceFirst("@.*", "").replaceFirst(".*:", ""))
-                .filter(tag -> !Optional.of(tag).equals(ElasticVersion.parse(version)))
+        ImageName.of(image)
+                .versionOtherThan(version)
                 .ifPresent(tag -> changes.add("image " + image + " does not match spec.version " + version
                         + ". Remove it. For a custom image, use spec.image"));
     }

@@ -7,7 +7,8 @@ import java.util.stream.IntStream;
 
 /**
  * Settings of elasticsearch.yml that a major version has removed: the last version before it accepts them, and nodes of the
- * new version do not start with them. Settings that users cannot set anyway are left out, see {@link OwnedSettings}.
+ * new version do not start with them. As persistent or transient settings, they are archived. Settings that users
+ * cannot set in either way are left out, see {@link OwnedSettings}.
  */
 public final class RemovedSettings {
     /** By major version. A * stands for any characters. */
@@ -21,6 +22,7 @@ public final class RemovedSettings {
             cluster.routing.allocation.include._tier
             cluster.routing.allocation.require._tier
             cluster.routing.allocation.shard_state.reroute.priority
+            discovery.zen.*
             gateway.auto_import_dangling_indices
             gateway.expected_master_nodes
             gateway.expected_nodes

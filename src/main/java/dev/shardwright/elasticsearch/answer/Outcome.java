@@ -24,6 +24,14 @@ public sealed interface Outcome<T> {
         return then(reply, value -> Reply.answer(new Accepted<>(form.apply(value))));
     }
 
+    /** The same result for a caller that treats a refusal like any other failure. */
+    static <A> Reply<A> required(Reply<Outcome<A>> reply) {
+        return reply.then(outcome -> switch (outcome) {
+            case Refused<A>(var why) -> Reply.failure(FailureKind.UNEXPECTED, why.type() + ": " + why.reason());
+            case Accepted<A>(var value) -> Reply.answer(value);
+        });
+    }
+
     /** The result of a request that cannot be refused. */
     static <A> Reply<Outcome<A>> accepted(Reply<A> reply) {
         return reply.then(value -> Reply.answer(new Accepted<>(value)));

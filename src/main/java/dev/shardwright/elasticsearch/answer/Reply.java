@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.answer;
 
+import dev.shardwright.kubernetes.ShortText;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,7 +20,7 @@ public sealed interface Reply<T> {
         private static final int LIMIT = 300;
 
         public Failure {
-            message = message.length() <= LIMIT ? message : message.substring(0, LIMIT - 1) + "…";
+            message = ShortText.of(message, LIMIT);
         }
     }
 

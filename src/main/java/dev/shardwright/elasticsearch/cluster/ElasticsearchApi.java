@@ -1,10 +1,12 @@
 package dev.shardwright.elasticsearch.cluster;
 
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +24,12 @@ public interface ElasticsearchApi {
 
     /** The version of each node. A node that did not answer is missing: its version is unknown. */
     Reply<List<NodeVersion>> versions();
+
+    /** With what these nodes were started. A node that did not answer is missing. */
+    Reply<List<NodeSetup>> setups(List<String> nodeIds);
+
+    /** The persistent and transient settings of the cluster, with the value that is in force. */
+    Reply<Map<String, String>> dynamicSettings();
 
     /** The view and every copy of every shard, both of the same cluster state. Sizes are not known. */
     Reply<ClusterState> state();
@@ -48,22 +56,22 @@ public interface ElasticsearchApi {
     Reply<Shutdowns> shutdowns();
 
     /** Moves all shards away from exactly these nodes. An empty set ends every drain of the operator. */
-    Reply<Done> drain(Set<String> nodeNames);
+    Reply<Outcome<Done>> drain(Set<String> nodeNames);
 
     /** Sets the awareness attributes as a transient setting. An empty list removes it. */
-    Reply<Done> setAwareness(List<String> attributes);
+    Reply<Outcome<Done>> setAwareness(List<String> attributes);
 
     /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
-    Reply<Done> excludeFromVoting(String nodeName);
+    Reply<Outcome<Done>> excludeFromVoting(String nodeName);
 
     /** Removes all voting exclusions, also those that the operator did not make. */
-    Reply<Done> clearVotingExclusions();
+    Reply<Outcome<Done>> clearVotingExclusions();
 
     /** Registers that a node is about to restart, so that Elasticsearch waits before it allocates its shards again. */
-    Reply<Done> registerRestart(String nodeId, String reason);
+    Reply<Outcome<Done>> registerRestart(String nodeId, String reason);
 
     /** Removes the shutdown record of a node, if there is one. */
-    Reply<Done> forgetShutdown(String nodeId);
+    Reply<Outcome<Done>> forgetShutdown(String nodeId);
 
     /** Makes one node read its keystore again. */
     Reply<Done> reloadSecureSettings(String nodeName);

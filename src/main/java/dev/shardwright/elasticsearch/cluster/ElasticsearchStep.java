@@ -2,6 +2,7 @@ package dev.shardwright.elasticsearch.cluster;
 
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import java.util.List;
@@ -14,12 +15,12 @@ import java.util.Set;
 public sealed interface ElasticsearchStep {
 
     /** Sends the requests of this step. */
-    Reply<Done> execute(ElasticsearchApi api);
+    Reply<Outcome<Done>> execute(ElasticsearchApi api);
 
     /** Moves all shards away from exactly these nodes. An empty set ends all drains of the operator. */
     record Drain(Set<String> nodes) implements ElasticsearchStep {
         @Override
-        public Reply<Done> execute(ElasticsearchApi api) {
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.drain(nodes);
         }
     }
@@ -27,7 +28,7 @@ public sealed interface ElasticsearchStep {
     /** Sets the operator's awareness attributes. An empty list removes them. */
     record SetAwareness(List<String> attributes) implements ElasticsearchStep {
         @Override
-        public Reply<Done> execute(ElasticsearchApi api) {
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.setAwareness(attributes);
         }
     }
@@ -35,7 +36,7 @@ public sealed interface ElasticsearchStep {
     /** Excludes a master-eligible node from voting. */
     record ExcludeFromVoting(String node) implements ElasticsearchStep {
         @Override
-        public Reply<Done> execute(ElasticsearchApi api) {
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.excludeFromVoting(node);
         }
     }
@@ -50,14 +51,14 @@ public sealed interface ElasticsearchStep {
      */
     record ClearVotingExclusions(Set<VotingExclusion> known, List<String> ofOthers) implements ElasticsearchStep {
         @Override
-        public Reply<Done> execute(ElasticsearchApi api) {
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return switch (api.view()) {
                 case Reply.Failure<ClusterView>(var problem, var message) -> Reply.failure(problem, message);
                 case Reply.Answer<ClusterView>(var view) ->
                     view.votingExclusions().stream()
                             .filter(exclusion -> !known.contains(exclusion))
                             .findFirst()
-                            .map(added -> Reply.<Done>failure(
+                            .map(added -> Reply.<Outcome<Done>>failure(
                                     FailureKind.UNEXPECTED,
                                     "another client has just excluded " + added.nodeName()
                                             + " from voting. This exclusion is kept."))
@@ -65,13 +66,10 @@ public sealed interface ElasticsearchStep {
             };
         }
 
-        private Reply<Done> clear(ElasticsearchApi api) {
-            Reply<Done> reply = api.clearVotingExclusions();
+        private Reply<Outcome<Done>> clear(ElasticsearchApi api) {
+            Reply<Outcome<Done>> reply = api.clearVotingExclusions();
             for (String node : ofOthers) {
-                if (reply instanceof Reply.Failure) {
-                    return reply;
-                }
-                reply = api.excludeFromVoting(node);
+                reply = Outcome.then(reply, done -> api.excludeFromVoting(node));
             }
             return reply;
         }
@@ -79,7 +77,7 @@ public sealed interface ElasticsearchStep {
 
     record RegisterRestart(String nodeId, String reason) implements ElasticsearchStep {
         @Override
-        public Reply<Done> execute(ElasticsearchApi api) {
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.registerRestart(nodeId, reason);
         }
     }
@@ -87,7 +85,7 @@ public sealed interface ElasticsearchStep {
     /** Removes the registration of a restart. */
     record ForgetShutdown(String nodeId) implements ElasticsearchStep {
         @Override
-        public Reply<Done> execute(ElasticsearchApi api) {
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.forgetShutdown(nodeId);
         }
     }

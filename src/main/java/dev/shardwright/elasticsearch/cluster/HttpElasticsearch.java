@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.http.ClusterClient;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -144,6 +146,20 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                 ClusterJson.Versions::list));
     }
 
+    @Override
+    public Reply<List<NodeSetup>> setups(List<String> nodeIds) {
+        return client.ask(Request.get(
+                "/_nodes/" + ExactNameClient.encoded(nodeIds)
+                        + "/settings,jvm,plugins?timeout=3s&flat_settings=true&filter_path=" + NodeSetup.Json.FILTER,
+                NodeSetup.Json.class,
+                NodeSetup.Json::list));
+    }
+
+    @Override
+    public Reply<Map<String, String>> dynamicSettings() {
+        return client.ask(DynamicSettings.request());
+    }
+
     /**
      * Elasticsearch leaves an empty routing table out when a filter reaches into it. Such an answer looks like an
      * incomplete one, so the table is then requested without a filter.
@@ -246,17 +262,17 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
-    public Reply<Done> drain(Set<String> nodeNames) {
+    public Reply<Outcome<Done>> drain(Set<String> nodeNames) {
         JsonData names = JsonData.of(nodeNames.isEmpty() ? JsonValue.NULL : String.join(",", new TreeSet<>(nodeNames)));
-        return client.ask(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+        return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
                 .putSettings(settings -> settings.persistent(ClusterSettings.PREFIX + ClusterSettings.DRAIN_KEY, names))
                 .acknowledged()));
     }
 
     @Override
-    public Reply<Done> setAwareness(List<String> attributes) {
+    public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         JsonData names = JsonData.of(attributes.isEmpty() ? JsonValue.NULL : String.join(",", attributes));
-        return client.ask(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+        return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
                 .putSettings(settings -> settings.transient_(ClusterSettings.PREFIX + Awareness.KEY, names))
                 .acknowledged()));
     }
@@ -266,10 +282,10 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
      * 7.17 refuses master_timeout here.
      */
     @Override
-    public Reply<Done> excludeFromVoting(String nodeName) {
+    public Reply<Outcome<Done>> excludeFromVoting(String nodeName) {
         var exclude = PostVotingConfigExclusionsRequest.of(
                 request -> request.nodeNames(nodeName).timeout(time -> time.time("1s")));
-        return client.ask(Request.silent(PostVotingConfigExclusionsRequest._ENDPOINT, exclude)
+        return change(Request.silent(PostVotingConfigExclusionsRequest._ENDPOINT, exclude)
                 .accepting(error ->
                         error.isOf("timeout_exception") && error.reason().startsWith(NOT_YET)
                                 ? Optional.of(new Done())
@@ -278,25 +294,29 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
 
     /** By default, Elasticsearch waits until the excluded nodes have left. Some of them stay. */
     @Override
-    public Reply<Done> clearVotingExclusions() {
+    public Reply<Outcome<Done>> clearVotingExclusions() {
         var clear = DeleteVotingConfigExclusionsRequest.of(request -> request.waitForRemoval(false));
-        return client.ask(Request.silent(DeleteVotingConfigExclusionsRequest._ENDPOINT, clear));
+        return change(Request.silent(DeleteVotingConfigExclusionsRequest._ENDPOINT, clear));
     }
 
     @Override
-    public Reply<Done> registerRestart(String nodeId, String reason) {
-        return client.ask(Request.confirmed(Map.of(), es -> es.shutdown()
+    public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
+        return change(Request.confirmed(Map.of(), es -> es.shutdown()
                 .putNode(node ->
                         node.nodeId(nodeId).type(Type.Restart).reason(reason).allocationDelay("10m"))
                 .acknowledged()));
     }
 
     @Override
-    public Reply<Done> forgetShutdown(String nodeId) {
-        return client.ask(Request.confirmed(Map.of(), es -> es.shutdown()
+    public Reply<Outcome<Done>> forgetShutdown(String nodeId) {
+        return change(Request.confirmed(Map.of(), es -> es.shutdown()
                         .deleteNode(node -> node.nodeId(nodeId))
                         .acknowledged())
                 .whenMissing("resource_not_found_exception", new Done()));
+    }
+
+    private Reply<Outcome<Done>> change(Request<Done> request) {
+        return client.ask(request.refusable());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.answer.RawError;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.aws.AwsCredentialsSource;
+import dev.shardwright.kubernetes.ShortText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -133,6 +134,6 @@ final class Failures {
 
     private static String quotable(String message) {
         String text = message == null ? "no reason given" : message.replaceAll("[^ -~]+", " ");
-        return text.substring(0, Math.min(QUOTE_LIMIT, text.length()));
+        return ShortText.of(text, QUOTE_LIMIT);
     }
 }

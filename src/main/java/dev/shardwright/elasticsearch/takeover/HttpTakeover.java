@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
@@ -172,12 +173,12 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     @Override
     public Reply<Done> registerRestart(String nodeId, String reason) {
-        return cluster.registerRestart(nodeId, reason);
+        return Outcome.required(cluster.registerRestart(nodeId, reason));
     }
 
     @Override
     public Reply<Done> forgetShutdown(String nodeId) {
-        return cluster.forgetShutdown(nodeId);
+        return Outcome.required(cluster.forgetShutdown(nodeId));
     }
 
     @Override
@@ -198,7 +199,7 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     @Override
     public Reply<Done> clearVotingExclusions() {
-        return cluster.clearVotingExclusions();
+        return Outcome.required(cluster.clearVotingExclusions());
     }
 
     @Override

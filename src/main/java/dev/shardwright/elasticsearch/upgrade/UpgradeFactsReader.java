@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.elasticsearch.data.HttpData;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -27,8 +28,10 @@ public final class UpgradeFactsReader {
 
     public static Reply<UpgradeFacts> read(HttpData cluster) {
         return indices(cluster).then(indices -> named("disks and allocation settings", cluster.capacity())
-                .then(capacity -> named("GET /_migration/deprecations", deprecations(cluster))
-                        .then(deprecations -> Reply.answer(new UpgradeFacts(indices, capacity, deprecations)))));
+                .then(capacity -> named("GET /_cluster/settings", cluster.client().ask(DynamicSettings.request()))
+                        .then(settings -> named("GET /_migration/deprecations", deprecations(cluster))
+                                .then(deprecations -> Reply.answer(
+                                        new UpgradeFacts(indices, capacity, deprecations, settings.keySet()))))));
     }
 
     private static Reply<List<UpgradeFacts.Index>> indices(HttpData cluster) {

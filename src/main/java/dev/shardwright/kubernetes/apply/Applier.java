@@ -39,6 +39,7 @@ public final class Applier {
 
     private final KubernetesApi api;
     private final ObjectCache caches;
+    private final Listener listener;
     private final UpToDateCache upToDate = new UpToDateCache();
 
     /** The objects that the API server refused in a dry run. The same object is not sent again at every reconcile. */
@@ -52,9 +53,24 @@ public final class Applier {
     private record Refusal(String digest, ApplyFailure failure, long at) {}
 
     /** Writes to the API, and compares with the caches. */
-    public Applier(KubernetesApi api, ObjectCache caches) {
+    public Applier(KubernetesApi api, ObjectCache caches, Listener listener) {
         this.api = api;
         this.caches = caches;
+        this.listener = listener;
+    }
+
+    /** The same without a listener. */
+    public Applier(KubernetesApi api, ObjectCache caches) {
+        this(api, caches, (owner, before, after) -> {});
+    }
+
+    /** Gets each object that was created, written or compared. */
+    public interface Listener {
+        /** The two objects are the same if it is new, or if no write was needed. */
+        void applied(HasMetadata owner, HasMetadata before, HasMetadata after);
+
+        /** What is known about the objects of a resource is no longer valid. */
+        default void forget(ResourceID owner) {}
     }
 
     /** Applies one object of a resource if necessary. Returns the error, if there is one. */
@@ -74,7 +90,7 @@ public final class Applier {
                 return Optional.empty();
             }
             T object = wanted.make().get();
-            if (cached.isEmpty() && created(wanted, object)) {
+            if (cached.isEmpty() && created(owner, wanted, object)) {
                 return Optional.empty();
             }
             Optional<ApplyFailure> refusal = cached.or(() -> api.read(object))
@@ -86,11 +102,15 @@ public final class Applier {
                 return refusal;
             }
             String digest = Digest.of(object);
-            if (cached.isEmpty() || !isUpToDate(wanted, object, digest, cached.get())) {
-                write(wanted, object, digest, cached, () -> applied(object, cached));
-            }
+            T after = cached.isPresent() && isUpToDate(wanted, object, digest, cached.get())
+                    ? cached.get()
+                    : write(wanted, object, digest, cached, () -> applied(object, cached));
+            listener.applied(owner, cached.orElse(after), after);
             return Optional.empty();
         } catch (KubernetesClientException e) {
+            if (!ApiErrors.isConflict(e) && !Rejection.is(e)) {
+                listener.forget(ResourceID.fromResource(owner)); // the write may have taken place
+            }
             return Optional.of(ApiErrors.failure(wanted.title(), e));
         }
     }
@@ -141,12 +161,13 @@ public final class Applier {
     }
 
     /** Creates an object without a read. False if it exists, or if a read must show why it is refused. */
-    private <T extends HasMetadata> boolean created(DesiredObject<T> wanted, T object) {
+    private <T extends HasMetadata> boolean created(HasMetadata owner, DesiredObject<T> wanted, T object) {
         if (mayExist.contains(named(object))) {
             return false;
         }
         try {
-            write(wanted, object, Digest.of(object), Optional.empty(), () -> api.applyNew(object));
+            T written = write(wanted, object, Digest.of(object), Optional.empty(), () -> api.applyNew(object));
+            listener.applied(owner, written, written);
             return true;
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isConflict(e) && !Rejection.is(e)) {
@@ -157,7 +178,7 @@ public final class Applier {
         }
     }
 
-    private <T extends HasMetadata> void write(
+    private <T extends HasMetadata> T write(
             DesiredObject<T> wanted, T object, String digest, Optional<T> cached, Supplier<T> request) {
         T written = signed(object, digest, request);
         mayExist.remove(named(object));
@@ -166,6 +187,7 @@ public final class Applier {
         // Another apply would be an unnecessary write, whether the object is now as required or not.
         upToDate.remember(wanted, digest, written);
         caches.remember(wanted.kind(), written, cached);
+        return written;
     }
 
     private static void warnOfDrift(String title, HasMetadata wanted, HasMetadata written) {
@@ -278,6 +300,7 @@ public final class Applier {
     /** Removes the stored data about the objects of a resource. */
     public void forget(ResourceID owner) {
         upToDate.forget(owner);
+        listener.forget(owner);
         mayExist.removeIf(named -> named.owner().equals(owner));
         refusals.keySet().removeIf(named -> named.owner().equals(owner));
     }

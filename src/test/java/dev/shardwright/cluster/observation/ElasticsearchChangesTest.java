@@ -6,13 +6,16 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.UsableFacts;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.ClearVotingExclusions;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.Drain;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.ExcludeFromVoting;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep.ForgetShutdown;
+import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.simulation.VirtualClock;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -233,6 +237,52 @@ class ElasticsearchChangesTest {
         request(DRAIN);
         time.advance(Duration.ZERO);
         assertThat(facts().stepFailure()).isEmpty();
+    }
+
+    @Test
+    void refusedStepHasItsReasonIsRepeatedSlowlyAndKeepsNoPodUnready() {
+        settle(PollMode.CHANGING);
+        ErrorResponse error = new ErrorResponse(400, "illegal_argument_exception", "archived", List.of(), List.of());
+        fake.refused.put("drain", error);
+        for (int i = 0; i < 25; i++) {
+            request(List.of(DRAIN.getFirst(), new ExcludeFromVoting("m-0"), new ElasticsearchStep.ForgetShutdown("id")));
+            time.advance(SECOND);
+            assertThat(facts().stepFailure().orElseThrow().refusal()).contains(error);
+        }
+        assertThat(facts().stepFailure().orElseThrow().message()).endsWith("Elasticsearch answers: archived");
+        assertThat(fake.count("drain")).isEqualTo(3);
+        assertThat(fake.count("exclude")).isZero();
+        assertThat(fake.count("forget")).isPositive();
+
+        settle(PollMode.STEADY);
+        time.advance(Duration.ofSeconds(15));
+        assertThat(facts().stepFailure()).isEmpty();
+    }
+
+    @Test
+    void eachProcessIsAskedForItsSetupOnceAndOverridesAreNoticed() {
+        NodeSetup data = new NodeSetup("id-d-0", List.of(), Set.of(), Map.of("a.b", "1"));
+        fake.setups = Reply.answer(List.of(data, new NodeSetup("id-m-0", List.of(), Set.of(), Map.of())));
+        settle(PollMode.STEADY);
+        fake.dynamicSettings = Map.of("a.b", "2", "c.d", "3");
+        fake.requests.clear();
+        time.advance(Duration.ofMinutes(5));
+        assertThat(facts().known().orElseThrow().nodes().getFirst().overridden())
+                .isEqualTo(Map.of("a.b", "2"));
+        assertThat(fake.mostInAMinute()).isEqualTo(6);
+
+        fake.nodes = List.of(ScriptedElasticsearch.node("d-0", "restarted", "data"), fake.nodes.getLast());
+        time.advance(Duration.ofMinutes(5));
+        assertThat(fake.askedForSetups).containsExactly(List.of("id-d-0", "id-m-0"), List.of("id-d-0"));
+    }
+
+    @Test
+    void setupThatCannotBeReadFailsNoPollAndIsAskedForAgain() {
+        fake.setups = Reply.failure(FailureKind.FORBIDDEN, "no");
+        settle(PollMode.CHANGING);
+        time.advance(Duration.ofSeconds(45));
+        assertThat(details()).isPresent();
+        assertThat(fake.askedForSetups).hasSize(2);
     }
 
     @Test

@@ -2,7 +2,9 @@ package dev.shardwright.cluster.observation;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -16,6 +18,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.cluster.Statistics;
@@ -59,6 +62,10 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     Optional<Long> shardSize = Optional.of(77L);
     WriteBlocks writeBlocks = WriteBlocks.NONE;
     Map<String, String> refusals = Map.of("filter", "no node matches");
+    final Map<String, ErrorResponse> refused = new HashMap<>(); // by request name
+    final List<List<String>> askedForSetups = new ArrayList<>();
+    Reply<List<NodeSetup>> setups = Reply.answer(List.of());
+    Map<String, String> dynamicSettings = Map.of();
     boolean closed;
 
     record Request(String name, Instant at) {}
@@ -150,38 +157,38 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
-    public Reply<Done> setAwareness(List<String> attributes) {
+    public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         return change("setAwareness", () -> {});
     }
 
     @Override
-    public Reply<Done> drain(Set<String> nodeNames) {
+    public Reply<Outcome<Done>> drain(Set<String> nodeNames) {
         return change("drain", () -> draining = nodeNames);
     }
 
     @Override
-    public Reply<Done> excludeFromVoting(String nodeName) {
+    public Reply<Outcome<Done>> excludeFromVoting(String nodeName) {
         return change("exclude", () -> {});
     }
 
     @Override
-    public Reply<Done> clearVotingExclusions() {
+    public Reply<Outcome<Done>> clearVotingExclusions() {
         return change("clear", () -> {});
     }
 
     @Override
-    public Reply<Done> registerRestart(String nodeId, String reason) {
+    public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
         return change("register", () -> {});
     }
 
     @Override
-    public Reply<Done> forgetShutdown(String nodeId) {
+    public Reply<Outcome<Done>> forgetShutdown(String nodeId) {
         return change("forget", () -> {});
     }
 
     @Override
     public Reply<Done> reloadSecureSettings(String nodeName) {
-        return change("reload", () -> {});
+        return reply("reload", new Done());
     }
 
     @Override
@@ -189,12 +196,26 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
         return reply("certificates", List.of());
     }
 
-    private Reply<Done> change(String name, Runnable effect) {
+    @Override
+    public Reply<List<NodeSetup>> setups(List<String> nodeIds) {
+        askedForSetups.add(nodeIds);
+        return setups;
+    }
+
+    @Override
+    public Reply<Map<String, String>> dynamicSettings() {
+        return reply("dynamicSettings", dynamicSettings);
+    }
+
+    private Reply<Outcome<Done>> change(String name, Runnable effect) {
         Reply<Done> reply = reply(name, new Done());
+        if (refused.containsKey(name)) {
+            return Reply.answer(new Outcome.Refused<>(refused.get(name)));
+        }
         if (reply instanceof Reply.Answer) {
             effect.run();
         }
-        return reply;
+        return Outcome.accepted(reply);
     }
 
     private static ShardCopy shard(String node, Optional<Long> bytes) {

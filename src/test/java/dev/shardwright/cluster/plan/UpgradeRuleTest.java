@@ -19,7 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks before the first node is upgraded to another major version. */
 class UpgradeRuleTest {
@@ -68,6 +71,30 @@ class UpgradeRuleTest {
                         "reindex",
                         "delete",
                         "set spec.version back");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "archived.cluster.routing.allocation.disk.include_relocations, archived.*",
+        "indices.write_ack_delay_interval, indices.write_ack_delay_interval"
+    })
+    void clusterSettingThatIsOrWouldBeArchivedIsNamedWithTheCommand(String setting, String removed) {
+        UpgradeFacts none = Fixtures.upgradeFacts();
+        UpgradeFacts facts =
+                new UpgradeFacts(List.of(), none.capacity(), none.deprecations(), Set.of(setting, "search.max_buckets"));
+        assertThat(obstacle(plan(facts)))
+                .contains(setting, "PUT /_cluster/settings {\"persistent\": {\"" + removed + "\": null}")
+                .doesNotContain("max_buckets");
+    }
+
+    @Test
+    void archivedSettingOfAnIndexIsNamedWithTheCommand() {
+        List<String> archived = List.of("archived.index.a");
+        assertThat(obstacle(plan(Fixtures.upgradeFacts(new Index("books", 8537000, false, false, true, archived)))))
+                .contains("books (archived.index.a)", "PUT /<index>/_settings {\"archived.*\": null}");
+        assertThat(plan(Fixtures.upgradeFacts(new Index(".own", 8537000, true, false, true, archived)))
+                        .mayAct())
+                .isTrue();
     }
 
     @Test

@@ -213,7 +213,7 @@ class DesiredObjectsTest {
         nodes.getMetadata().setAnnotations(null);
         assertThat(digest).isEqualTo(Digest.of(nodes));
         StatefulSet set = statefulSet(cluster, "data", 2, Optional.empty());
-        assertThat(set.getMetadata().getAnnotations()).containsOnlyKeys(Labels.REVISION);
+        assertThat(set.getMetadata().getAnnotations()).containsOnlyKeys(Labels.REVISION, Labels.IGNORED_RESTART);
         Revision revision =
                 Fixtures.revision(cluster, cluster.getSpec().pool("data").orElseThrow(), Optional.empty());
         assertThat(set.getSpec().getTemplate()).isEqualTo(revision.template());

@@ -2,6 +2,7 @@ package dev.shardwright.simulation.elasticsearch;
 
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -13,6 +14,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.target.Endpoint;
@@ -22,6 +24,7 @@ import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -115,6 +118,17 @@ public final class SimApi implements ElasticsearchApi {
         return ask(() -> withGaps(versions.get(answers::versions)));
     }
 
+    /** Simulated nodes have no heap and no settings of their own. */
+    @Override
+    public Reply<List<NodeSetup>> setups(List<String> nodeIds) {
+        return Reply.answer(List.of());
+    }
+
+    @Override
+    public Reply<Map<String, String>> dynamicSettings() {
+        return ask(Map::of);
+    }
+
     @Override
     public Reply<ClusterState> state() {
         return ask(() -> new ClusterState(
@@ -165,7 +179,7 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     @Override
-    public Reply<Done> drain(Set<String> nodeNames) {
+    public Reply<Outcome<Done>> drain(Set<String> nodeNames) {
         return change("drain " + nodeNames, () -> {
             var settings = cluster.routing().allocation().settings();
             if (nodeNames.isEmpty()) {
@@ -188,7 +202,7 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     @Override
-    public Reply<Done> setAwareness(List<String> attributes) {
+    public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         return change("awareness " + attributes, () -> {
             cluster.routing().allocation().setTransientAwareness(attributes);
             return true;
@@ -196,13 +210,13 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     @Override
-    public Reply<Done> excludeFromVoting(String nodeName) {
+    public Reply<Outcome<Done>> excludeFromVoting(String nodeName) {
         return change(
                 "exclude " + nodeName + " from voting", () -> cluster.votes().exclude(nodeName, cluster.members()));
     }
 
     @Override
-    public Reply<Done> clearVotingExclusions() {
+    public Reply<Outcome<Done>> clearVotingExclusions() {
         return change("clear voting exclusions", () -> {
             cluster.votes().clear();
             return true;
@@ -210,7 +224,7 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     @Override
-    public Reply<Done> registerRestart(String nodeId, String reason) {
+    public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
         return change("register restart of " + nodeId, () -> {
             if (knowsShutdowns) {
                 cluster.routing().shutdowns().put(nodeId, new Shutdowns.Entry(nodeId, "restart", reason));
@@ -220,7 +234,7 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     @Override
-    public Reply<Done> forgetShutdown(String nodeId) {
+    public Reply<Outcome<Done>> forgetShutdown(String nodeId) {
         return change("forget shutdown of " + nodeId, () -> {
             cluster.routing().shutdowns().remove(nodeId);
             return true;
@@ -229,7 +243,7 @@ public final class SimApi implements ElasticsearchApi {
 
     @Override
     public Reply<Done> reloadSecureSettings(String nodeName) {
-        return change("reload secure settings of " + nodeName, () -> true);
+        return apply("reload secure settings of " + nodeName, () -> true);
     }
 
     @Override
@@ -243,8 +257,12 @@ public final class SimApi implements ElasticsearchApi {
                 .orElseGet(() -> new Reply.Answer<>(answer.get()));
     }
 
+    private Reply<Outcome<Done>> change(String what, BooleanSupplier change) {
+        return Outcome.accepted(apply(what, change));
+    }
+
     /** Applies a change. The request can fail before or after the change takes effect. */
-    private Reply<Done> change(String what, BooleanSupplier change) {
+    private Reply<Done> apply(String what, BooleanSupplier change) {
         Optional<FailureKind> before = failure();
         if (before.isPresent()) {
             trace.log("operator", what, ": ", before.get());
