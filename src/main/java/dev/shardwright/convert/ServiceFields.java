@@ -38,6 +38,12 @@ final class ServiceFields {
             }
             spec.get("loadBalancerClass").text().ifPresent(name -> fields.put("loadBalancerClass", name));
         }
+        if (!type.equals("ClusterIP")) {
+            spec.get("externalTrafficPolicy")
+                    .text()
+                    .filter("Local"::equals)
+                    .ifPresent(policy -> fields.put("externalTrafficPolicy", policy));
+        }
         skipDefaults(spec);
         spec.get("ports").items().forEach(entry -> port(entry, port, type));
         spec.unused().toList().forEach(field -> field.refuse(OWN_SERVICE));
@@ -60,7 +66,9 @@ final class ServiceFields {
     private static void port(Field entry, int port, String type) {
         int number = entry.get("port").integer().orElse(0);
         if (entry.get("nodePort").exists() && !isAllocated(entry)) {
-            entry.get("nodePort").refuse(OWN_SERVICE);
+            entry.get("nodePort")
+                    .refuse("two Services cannot have the same port. When the old Service is deleted, set nodePort in the"
+                            + " field service of the new resource");
         }
         // The headless Service of the operator has the transport port, but only inside Kubernetes.
         if (number == port || (number == Names.TRANSPORT_PORT && type.equals("ClusterIP"))) {
