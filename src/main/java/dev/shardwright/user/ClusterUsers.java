@@ -17,6 +17,7 @@ import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.kubernetes.errors.Unreadable;
+import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -312,6 +313,12 @@ final class ClusterUsers implements AutoCloseable {
         }
 
         private void write(ElasticUser user, UserReport report) {
+            boolean wasHibernated = Conditions.find(user, UserReport.READY)
+                    .filter(ConnectionReason.ClusterHibernated::isOf)
+                    .isPresent();
+            if (wasHibernated && link instanceof LinkState.NotSeenYet) {
+                return; // The operator starts or stops, and does not know whether this has changed.
+            }
             UserReport shown = report;
             if (link instanceof LinkState.Unusable(var reason, var message)
                     && reason == ConnectionReason.ClusterHibernated) {

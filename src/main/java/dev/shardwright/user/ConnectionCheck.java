@@ -11,6 +11,7 @@ import dev.shardwright.certificates.CertificateInfo;
 import dev.shardwright.cluster.ApplicationTrust;
 import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.cluster.resources.PkiRealm;
+import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Names;
@@ -32,6 +33,9 @@ final class ConnectionCheck {
     private final RecentList<Service> services;
     private final RecentList<NetworkPolicy> policies;
 
+    /** The last certificate that every node was seen to have. */
+    private Optional<String> loaded = Optional.empty();
+
     /**
      * The keys of a Secret besides the login.
      *
@@ -50,8 +54,8 @@ final class ConnectionCheck {
 
     Connection of(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
         Target target = realm.target();
-        Address address = new AddressRule(
-                        user, cluster, target.tls(), certificate(realm), realm.podLabels(), ClusterDomain.current())
+        Optional<CertificateInfo> certificate = presented(realm).flatMap(checks::info);
+        Address address = new AddressRule(user, cluster, target.tls(), certificate, realm.podLabels(), ClusterDomain.current())
                 .address(() -> services.get(now));
         Optional<String> authorities = target.tls() ? Optional.of(authorities(realm)) : Optional.empty();
         // All clients share one certificate. With a PKI realm it can be a login, which no grant covers.
@@ -66,11 +70,39 @@ final class ConnectionCheck {
                 address.url(), authorities, withholds ? Optional.empty() : target.clientCertificate(), obstacle);
     }
 
-    /** The certificate that the nodes have, or will have when they have loaded it. */
-    Optional<CertificateInfo> certificate(Realm realm) {
-        return presented(realm).flatMap(checks::info);
+    /**
+     * A connection is made for the stored certificate, which nodes load up to two minutes later. Until then, it works
+     * only if it also fits the earlier one, as after a renewal.
+     */
+    Optional<Finding> whyNotLoaded(ElasticUser user, Connection connection, Delivery.Means means, Instant now) {
+        Optional<String> stored = presented(means.realm());
+        if (stored.isEmpty() || stored.equals(loaded)) {
+            return Optional.empty();
+        }
+        String serial = checks.info(stored.get()).orElseThrow().serial();
+        if (means.nodes().haveCertificate(means.api(), serial)) {
+            loaded = stored;
+            return Optional.empty();
+        }
+        boolean hasUsualNames = user.getSpec().url() == null
+                && means.cluster().getSpec().http().tls().secretName() == null;
+        boolean works =
+                loaded.isPresent() ? fits(connection, loaded.get(), now) : hasUsualNames || UserReport.wasReady(user);
+        return works
+                ? Optional.empty()
+                : Optional.of(Finding.waiting(
+                        UserReason.WaitingForNodes,
+                        "Not every node has loaded the current certificate yet. This takes up to two minutes"));
     }
 
+    private boolean fits(Connection connection, String chain, Instant now) {
+        return checks.info(chain).orElseThrow().covers(BaseUrl.of(connection.url()).host())
+                && checks.server(chain, connection.authorities().orElseThrow())
+                        .flaw(now)
+                        .isEmpty();
+    }
+
+    /** The certificate that the nodes have, or will have when they have loaded it; empty without TLS. */
     private Optional<String> presented(Realm realm) {
         return realm.certificate().filter(pem -> realm.target().tls() && checks.info(pem).isPresent());
     }

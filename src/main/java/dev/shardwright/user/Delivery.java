@@ -81,27 +81,9 @@ final class Delivery {
                         .or(() -> whyNotUsable(wanted.get()))
                         .or(this::roleProblem)
                         .or(this::uncheckedRoles)
-                        .or(this::earlierCertificate)
+                        .or(() -> means.connections().whyNotLoaded(user, connection, means, now))
                 : work;
         return new UserReport(notReady, work, roles.missing(account.roles()));
-    }
-
-    /**
-     * The checks are about the stored certificate, which nodes load up to two minutes later. The earlier one can lack
-     * the name in url. A user that is ready stays so during a renewal.
-     */
-    private Optional<Finding> earlierCertificate() {
-        boolean namesMayDiffer = user.getSpec().url() != null
-                || means.cluster().getSpec().http().tls().secretName() != null;
-        if (!namesMayDiffer || UserReport.wasReady(user)) {
-            return Optional.empty();
-        }
-        return means.connections()
-                .certificate(means.realm())
-                .filter(stored -> !means.nodes().haveCertificate(means.api(), stored.serial()))
-                .map(stored -> Finding.waiting(
-                        UserReason.WaitingForNodes,
-                        "Not every node has loaded the current certificate yet. This takes up to two minutes"));
     }
 
     /** A password is put back into a changed Secret. The value of a key is stored nowhere else. */

@@ -51,9 +51,9 @@ final class NodeLogins {
         certificates.clear();
     }
 
-    /** Whether every node has the certificate with this serial number. Each is asked at most once in a round. */
+    /** Whether every node that answers has the certificate with this serial number. Each is asked once in a round. */
     boolean haveCertificate(SecurityApi api, String serial) {
-        return nodes.stream().allMatch(node -> certificates
+        return nodes.stream().filter(node -> !silent.containsKey(node)).allMatch(node -> certificates
                 .computeIfAbsent(node, first -> api.certificates(node).asOptional().orElse(Set.of()))
                 .contains(serial));
     }

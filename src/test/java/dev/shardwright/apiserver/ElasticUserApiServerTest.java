@@ -135,6 +135,9 @@ class ElasticUserApiServerTest extends OperatorTest {
                         "roles: [\"a\\n\"]", "a role name must",
                         "roles: [a], credential: Token", "Unsupported value",
                         "roles: [a], secretName: ../a", "not a valid name",
+                        "roles: [a], url: search.example.org", "url must be",
+                        "roles: [a], url: 'https://me:secret@search'", "url must be",
+                        "roles: [a], url: 'https://search?a=b'", "url must be",
                         "roles: [a], rotateEvery: 90d", "write 2160h",
                         "roles: [a], rotateEvery: 14m", "at least 15m")
                 .forEach((spec, message) -> assertThat(
@@ -143,6 +146,7 @@ class ElasticUserApiServerTest extends OperatorTest {
                         .contains(message));
         assertThat(raw.create("ElasticUser", "a".repeat(64), USER).body()).contains("at most 63");
         apply("a.b", "{clusterRef: {name: es}, roles: ['my role', a-b_c.d], rotateEvery: 1h30m}");
+        apply("c", "{clusterRef: {name: es}, roles: [a], url: 'https://[::1]:9200/search'}");
     }
 
     private void apply(String name, String spec) {

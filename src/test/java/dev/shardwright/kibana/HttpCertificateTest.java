@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.CompanyAuthority;
 import dev.shardwright.cluster.security.StoredCertificate;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +27,26 @@ class HttpCertificateTest {
 
     private final CertificateChecks checks = new CertificateChecks();
     private final CertificateAuthority issuer = CertificateAuthority.create("ca", NOW, Duration.ofDays(3650));
+
+    @Test
+    void ownCertificateThatItsAuthorityDoesNotVerifyIsReportedAndStillMounted() {
+        Instant now = Instant.parse("2026-03-01T12:00:00Z");
+        Instant end = now.plus(Duration.ofDays(90));
+        Map<String, String> files = CompanyAuthority.root("root", "EC", end)
+                .issuesServer(List.of("kibana.example.org"), end, Map.of())
+                .secret(CompanyAuthority.root("other", "EC", end));
+        Kibana own = Serialization.unmarshal(
+                "metadata: {name: kb, namespace: ns, uid: u}\n"
+                        + "spec: {clusterRef: {name: es}, http: {tls: {secretName: mine}}}",
+                Kibana.class);
+        Map<String, Optional<Secret>> secrets = Map.of("mine", Optional.of(SecretData.of(own, "mine", files)));
+
+        HttpCertificate result =
+                HttpCertificate.of(KibanaView.of(own, now, secrets, List.of(), List.of()), new CertificateChecks());
+
+        assertThat(result.finding().orElseThrow().message()).contains("Secret mine", "ca.crt does not verify tls.crt");
+        assertThat(result.certificate()).contains(files.get("tls.crt"));
+    }
 
     @Test
     void aNewCertificateHasBothDomainsAndIsKept() {

@@ -119,10 +119,30 @@ class ConnectionTest {
 
         world.security.serials.add("1");
         world.pass(Duration.ofSeconds(20));
+        certificate("es-http.data.svc");
         world.security.serials.clear();
         world.pass(UserWorld.TWO_MINUTES);
 
         assertThat(world.state(APP, "Ready")).isEqualTo("True Available");
+    }
+
+    @Test
+    void readyUserWaitsIfItsSecretFitsOnlyTheCertificateThatNodesStillLoad() {
+        certificate("es-http.data.svc");
+        services();
+        world.ready(APP, SPEC);
+
+        certificate("kept.data.svc");
+        world.security.serials.clear();
+        world.pass(Duration.ofSeconds(20));
+        assertThat(world.state(APP, "Ready")).isEqualTo("False WaitingForNodes");
+
+        world.security.serials.add("1");
+        world.pass(Duration.ofSeconds(20));
+        assertThat(world.state(APP, "Ready")).isEqualTo("True Available");
+        world.security.requests.clear();
+        world.pass(UserWorld.TWO_MINUTES);
+        assertThat(world.security.requests).doesNotContain("certificates");
     }
 
     @ParameterizedTest

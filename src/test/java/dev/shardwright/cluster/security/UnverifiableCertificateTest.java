@@ -4,13 +4,16 @@ import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.CompanyAuthority;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -148,6 +151,25 @@ class UnverifiableCertificateTest {
         assertThat(now.warnings()).isEmpty();
         assertThat(store.text("es-http-certs", "ca.crt").orElseThrow())
                 .contains(TEAM.certificate(), ROOT.certificate());
+    }
+
+    @Test
+    void publicCertificateNeedsItsIntermediateAndGetsItsRoot() {
+        CertificateChecks checks = new CertificateChecks(ROOT.certificate());
+        StoredCertificate stored = new StoredCertificate(
+                "copy", Optional.of(VALID.get("tls.crt")), Optional.of(SERVER.pkcs8()), Optional.empty());
+        Function<Map<String, String>, HttpCertificateCopy> offer = files -> {
+            store.user("mine", files);
+            return HttpCertificateCopy.of("mine", Optional.of(store.users.get("mine")), stored, checks, NOW);
+        };
+
+        HttpCertificateCopy alone = offer.apply(Map.of("tls.crt", SERVER.certificate(), "tls.key", SERVER.pkcs8()));
+        assertThat(alone.copy()).contains(stored);
+        assertThat(alone.message().orElseThrow()).contains("CN=team", "intermediate");
+
+        HttpCertificateCopy withIssuer = offer.apply(secret(SERVER, "", TEAM.certificate()));
+        assertThat(withIssuer.message()).isEmpty();
+        assertThat(withIssuer.copy().orElseThrow().trust().orElseThrow()).endsWith(ROOT.certificate());
     }
 
     @Test
