@@ -98,12 +98,8 @@ class HttpChangesTest extends OneServerTest {
         assertThat(failure(change.made().apply(api)).problem()).isEqualTo(problem);
     }
 
-    static Stream<Change> steps() {
-        return changes().filter(change -> !change.name().equals("reload"));
-    }
-
     @ParameterizedTest(name = "{0}")
-    @MethodSource("steps")
+    @MethodSource("changes")
     void aRefusalHasTheReasonOfElasticsearch(Change change) {
         server.answers(400, DetailAnswers.error("illegal_argument_exception", "unknown setting [archived.a.b]", 400));
         assertThat(failure(change.made().apply(api)).message()).contains("unknown setting [archived.a.b]");

@@ -48,8 +48,10 @@ public final class FailedStep {
             return "Remove the archived settings: " + DynamicSettings.REMOVE_ARCHIVED;
         }
         if (text.contains("cluster read-only")) {
+            // If the cluster also has archived settings, Elasticsearch removes them and the block only together.
             return "Remove the block: "
-                    + DynamicSettings.removal(List.of("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete"));
+                    + DynamicSettings.removal(List.of(
+                            "cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete", "archived.*"));
         }
         if (text.contains("cluster.max_voting_config_exclusions")) {
             return "Raise that setting, or remove the exclusions of other clients:"

@@ -7,6 +7,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -30,7 +31,8 @@ final class ImageRule {
 
     static List<Problem> check(ElasticCluster cluster, Observation seen) {
         ElasticClusterSpec spec = cluster.getSpec();
-        if (spec.image() == null) {
+        // The cluster of a drill is a copy of one that runs with this image and version.
+        if (spec.image() == null || Labels.label(cluster, Labels.SCHEDULE).isPresent()) {
             return List.of();
         }
         if (SpecRule.hasFormed(cluster) && (isDeployed(cluster, seen) || UpgradeRule.namesImage(cluster, seen))) {

@@ -323,10 +323,10 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     public Reply<Done> reloadSecureSettings(String nodeName) {
         var reload = ReloadSecureSettingsRequest.of(
                 request -> request.nodeId(nodeName).timeout(time -> time.time("3s")));
-        return client.ask(Request.checked(
+        return Outcome.required(change(Request.checked(
                 ReloadSecureSettingsRequest._ENDPOINT,
                 reload,
                 ClusterJson.Reloaded.class,
-                reloaded -> reloaded.by(nodeName)));
+                reloaded -> reloaded.by(nodeName))));
     }
 }

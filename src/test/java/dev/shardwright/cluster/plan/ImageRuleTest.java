@@ -7,6 +7,8 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.World;
+import dev.shardwright.kubernetes.Labels;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +94,14 @@ class ImageRuleTest {
         ElasticCluster changed = Fixtures.formed(cluster(version, "r/es:8.19.21", "config: {a.b: c}"));
         assertThat(Planner.plan(changed, world.observe(), Fixtures.NOW).problems())
                 .isEmpty();
+    }
+
+    @Test
+    void clusterOfADrillStartsLikeItsOriginal() {
+        ElasticCluster copy = cluster("8.19.22", "r/es:8.19.21", "");
+        copy.getMetadata().setLabels(Map.of(Labels.SCHEDULE, "nightly"));
+        assertThat(Planner.plan(copy, new World(copy).observe(), Fixtures.NOW).mayAct())
+                .isTrue();
     }
 
     @Test
