@@ -66,9 +66,7 @@ final class ConditionMessages {
                                 .map(node -> node.message().isEmpty() ? node.node() : node.node() + ": " + node.message())
                                 .toList(),
                         MOST_NODES)
-                + report.seen()
-                        .elasticsearch()
-                        .stepFailure()
+                + report.failedStep()
                         .map(f -> ". " + f.message().replaceAll("\\.$", ""))
                         .orElse("")
                 + ". See the failed probe in kubectl describe pod "

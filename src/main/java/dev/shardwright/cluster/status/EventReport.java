@@ -79,7 +79,8 @@ public final class EventReport {
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent();
             case Bootstrapped, CredentialsValid, CapacityAtRisk, Overridden -> true;
             case Upgradeable -> !condition.getStatus().equals("Unknown");
-            case Reconciling, CredentialsSound -> false;
+            case Reconciling -> ConditionReason.DiffersFromSpec.isOf(condition);
+            case CredentialsSound -> false;
         };
     }
 

@@ -12,10 +12,13 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.BootstrapView;
+import dev.shardwright.cluster.plan.FailedStep;
 import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.SpecComparison;
 import dev.shardwright.cluster.plan.VolumeAttributes;
 import dev.shardwright.cluster.plan.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
@@ -150,6 +153,16 @@ public record ReconcileResult(
     /** Why the master nodes may be unable to elect a master. */
     Optional<MasterMajority> doubt() {
         return MasterMajority.doubt(cluster, seen, plan.bootstrap(), now);
+    }
+
+    /** The request of a change that has failed, if the plan still needs it. */
+    Optional<ElasticsearchFacts.StepFailure> failedStep() {
+        return FailedStep.current(seen, plan);
+    }
+
+    /** What the nodes run otherwise than the spec asks for. */
+    Optional<Problem> difference() {
+        return SpecComparison.of(cluster, plan);
     }
 
     boolean isRed() {

@@ -9,6 +9,7 @@ import dev.shardwright.api.NodeRole;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.FailedStep;
 import dev.shardwright.cluster.plan.MasterMajority;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.NodeRule;
@@ -87,6 +88,10 @@ final class StalledCondition {
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
+        Optional<Problem> refusedStep = FailedStep.problem(report.seen(), report.plan());
+        if (refusedStep.isPresent()) {
+            return refusedStep;
+        }
         Optional<NodePlan> registered = report.missing().stream()
                 .filter(n -> n.view().isKeptUnreadyByOthers())
                 .findFirst();
@@ -148,7 +153,8 @@ final class StalledCondition {
                                 ReplicaReturnRule.refusal(report.plan().nodes(), details)))
                 .or(() -> VolumeSizes.shrunk(
                         report.cluster(), report.seen(), report.plan().nodes()))
-                .or(() -> report.volumeAttributes().problem());
+                .or(() -> report.volumeAttributes().problem())
+                .or(() -> report.difference().filter(found -> found.reason() == ConditionReason.VersionDiffers));
     }
 
     /** What does not block the operator, but needs a user sooner or later. */
@@ -166,7 +172,8 @@ final class StalledCondition {
                                 .map(AllocationExplanation::text),
                         Optional.of("primary shards are missing: see the condition Ready")
                                 .filter(text -> ConditionReason.HealthRed.isOf(ReadyCondition.of(report))
-                                        && !Progress.isUnderWay(report)))
+                                        && !Progress.isUnderWay(report)),
+                        report.difference().map(Problem::message))
                 .flatMap(Optional::stream)
                 .findFirst()
                 .map(message -> new Problem(ConditionReason.ActionRecommended, message));

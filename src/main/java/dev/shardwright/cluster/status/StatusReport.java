@@ -189,20 +189,18 @@ public final class StatusReport {
                 return reconciling(report, ConditionReason.ChangesPending, volumes.get());
             }
             return report.pollMode() == PollMode.STEADY || !report.wasTrue(ConditionType.Reconciling)
-                    ? reconciling(report, ConditionReason.Done, "the cluster matches the spec")
+                    ? done(report)
                     : reconciling(
                             report,
                             ConditionReason.ChangesPending,
                             "the nodes match the spec; the operator makes a last check of the cluster"
-                                    + report.seen()
-                                            .elasticsearch()
-                                            .stepFailure()
+                                    + report.failedStep()
                                             .map(failure -> "; retrying: " + failure.message())
                                             .orElse(""));
         }
         String steps = Stream.concat(
                         report.failures().stream().map(ApplyFailure::message),
-                        report.seen().elasticsearch().stepFailure().stream().map(StepFailure::message))
+                        report.failedStep().stream().map(StepFailure::message))
                 .findFirst()
                 .map(m -> "retrying: " + m + (changing.isEmpty() ? "" : "; "))
                 .orElse("");
@@ -210,6 +208,12 @@ public final class StatusReport {
                 report,
                 ConditionReason.ChangesPending,
                 steps + (changing.isEmpty() ? "" : ConditionMessages.of(changing)));
+    }
+
+    private static Condition done(ReconcileResult report) {
+        return report.difference()
+                .map(difference -> reconciling(report, ConditionReason.DiffersFromSpec, difference.message()))
+                .orElseGet(() -> reconciling(report, ConditionReason.Done, "the cluster matches the spec"));
     }
 
     private static Optional<String> changingVolumes(ReconcileResult report) {
