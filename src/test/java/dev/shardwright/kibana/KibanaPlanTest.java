@@ -46,6 +46,7 @@ class KibanaPlanTest {
     private final CertificateChecks checks = new CertificateChecks();
     private final List<HasMetadata> objects = new ArrayList<>();
     private final Map<String, Optional<Secret>> secrets = new HashMap<>(Map.of(KEYS, Optional.empty()));
+    private KibanaCluster access = ACCESS;
     private Kibana kibana = kibana("");
     private Optional<Reply<ClusterPoll.State>> answer = answer(OLD, true, Optional.empty());
     private Optional<UpgradeSnapshot> snapshot = Optional.empty();
@@ -95,6 +96,15 @@ class KibanaPlanTest {
                 .extracting(Finding::reason)
                 .containsExactly(KibanaReason.WaitingForCluster);
         assertThat(configuration().wanted()).isEqualTo(Change.NONE);
+    }
+
+    @Test
+    void userThatAPausedClusterDoesNotGetNamesThePause() {
+        storeUser();
+        answer = answer(OLD, false, Optional.empty());
+        ClusterEndpoint paused = new ClusterEndpoint("ns/es", ACCESS.target().orElseThrow(), Optional.of("it is paused"));
+        access = new KibanaCluster(new LinkState.Usable(paused), Optional.empty(), Optional.empty());
+        assertThat(configuration().findings()).extracting(Finding::message).containsExactly("it is paused");
     }
 
     @Test
@@ -190,7 +200,7 @@ class KibanaPlanTest {
     private KibanaObservation observation() {
         return new KibanaObservation(
                 KibanaView.of(kibana, NOW, Map.copyOf(secrets), List.copyOf(objects), List.of()),
-                new ObservedCluster(ACCESS, answer, Optional.empty()),
+                new ObservedCluster(access, answer, Optional.empty()),
                 Optional.empty(),
                 snapshot);
     }
