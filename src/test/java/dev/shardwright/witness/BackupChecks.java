@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** The claims of a SnapshotRepository and a SnapshotSchedule. */
 final class BackupChecks {
+    private static final String DATA_NODES =
+            "/_nodes/data:true/settings?filter_path=nodes.*.name,nodes.*.settings.path.repo";
+
     /** Snapshots outlive their cluster. */
     private static final List<String> NO_NODES = List.of("ClusterMissing", "ClusterHibernated");
 
@@ -24,9 +27,8 @@ final class BackupChecks {
             return;
         }
         JsonNode nodes = Service.of(kubernetes, cluster)
-                .ask(elastic -> elastic.get(
-                        "/_nodes/master:true,data:true/settings?filter_path=nodes.*.name,nodes.*.settings.path.repo"));
-        for (JsonNode node : nodes.path("nodes")) {
+                .ask(elastic -> elastic.get(DATA_NODES));
+        for (JsonNode node : nodes.required("nodes")) {
             Path first = Path.of(Json.texts(node.at("/settings/path/repo")).getFirst());
             assertLasts(
                     first.resolve(location),

@@ -21,6 +21,9 @@ record Login(URI url, String authorization, SSLContext tls) {
 
     /** The user elastic at the Service of a cluster. */
     static Login ofElastic(Kubernetes kubernetes, PlainObject cluster) {
+        if (cluster.says("CredentialsValid", "False", "CertificateNotVerifiable")) {
+            throw new OutOfReach("the status of the cluster says that clients cannot verify its certificate");
+        }
         Optional<PlainObject> client =
                 kubernetes.find("Secret", cluster.namespace(), cluster.name() + "-client-certificate");
         return at(kubernetes, cluster, cluster.name() + "-http", 9200, elastic(kubernetes, cluster), client);
@@ -45,6 +48,9 @@ record Login(URI url, String authorization, SSLContext tls) {
         }
         PlainObject published = kubernetes.get("Secret", owner.namespace(), service + "-certs");
         if (!owner.text("/spec/http/tls/secretName").isEmpty()) {
+            if (published.data("ca.crt").isEmpty()) {
+                throw new OutOfReach("the certificate was supplied without its authority");
+            }
             host = ownName(StrictTls.names(published.data("tls.crt")), host);
         }
         return new Login(

@@ -45,6 +45,15 @@ public final class ClusterManifest {
         }
     }
 
+    /** The name and the spec that a cluster has now. */
+    public static ClusterManifest of(Cluster cluster) {
+        String path = "/apis/shardwright.dev/v1alpha1/namespaces/%s/elasticclusters/%s"
+                .formatted(cluster.namespace().name(), cluster.name());
+        ObjectNode root = (ObjectNode) node(cluster.namespace().client().raw(path));
+        root.retain("apiVersion", "kind", "spec").putObject("metadata").put("name", cluster.name());
+        return new ClusterManifest(root);
+    }
+
     private static ClusterManifest parse(String yaml) {
         return new ClusterManifest((ObjectNode) node(yaml));
     }

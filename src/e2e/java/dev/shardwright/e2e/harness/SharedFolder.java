@@ -1,6 +1,8 @@
 package dev.shardwright.e2e.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -12,15 +14,6 @@ public final class SharedFolder {
     public static final String PATH = "/snapshots";
 
     private static final String NAME = "snapshots";
-    private static final String MOUNTED = """
-            spec:
-              containers:
-              - name: elasticsearch
-                volumeMounts: [{name: %1$s, mountPath: %2$s}]
-              volumes:
-              - name: %1$s
-                persistentVolumeClaim: {claimName: %1$s}
-            """.formatted(NAME, PATH);
 
     private SharedFolder() {}
 
@@ -55,13 +48,30 @@ public final class SharedFolder {
         return new SharedFolder();
     }
 
-    /** Returns a copy of the manifest that mounts the folder in every node. */
+    /** Returns a copy of the manifest that mounts the folder in every node. The rest of each podTemplate stays. */
     public ClusterManifest mountedBy(ClusterManifest cluster) {
-        ClusterManifest mounted = cluster.with(
-                m -> m.spec().withObject("/config").putArray("path.repo").add(PATH));
-        for (JsonNode pool : cluster.pools()) {
-            mounted = mounted.putInPool(pool.path("name").asText(), "podTemplate", MOUNTED);
-        }
-        return mounted;
+        return cluster.with(m -> {
+            m.spec().withObject("/config").putArray("path.repo").add(PATH);
+            m.pools().forEach(pool -> mount(pool.withObject("/podTemplate/spec")));
+        });
+    }
+
+    private static void mount(ObjectNode pod) {
+        ArrayNode containers = pod.withArray("containers");
+        JsonNode elasticsearch = containers
+                .valueStream()
+                .filter(container -> container.path("name").asText().equals("elasticsearch"))
+                .findFirst()
+                .orElseGet(() -> containers.addObject().put("name", "elasticsearch"));
+        elasticsearch
+                .withArrayProperty("volumeMounts")
+                .addObject()
+                .put("name", NAME)
+                .put("mountPath", PATH);
+        pod.withArray("volumes")
+                .addObject()
+                .put("name", NAME)
+                .putObject("persistentVolumeClaim")
+                .put("claimName", NAME);
     }
 }
