@@ -39,6 +39,7 @@ class PausedClusterTest {
                 Fixtures.UID,
                 Optional.of(Fixtures.UUID),
                 Set.of(),
+                Set.of(),
                 Optional.empty(),
                 new IdentitySupport("9.5.3", false),
                 false,
