@@ -54,6 +54,7 @@ const CLUSTER_PASSING = new Set([
     'Hibernating',
     'NodesMissing',
     'NotFormed',
+    'PlannedDowntime',
     'StateNotRecovered',
     'WaitingForElasticsearch',
 ]);

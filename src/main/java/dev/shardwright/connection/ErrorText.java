@@ -30,13 +30,20 @@ public final class ErrorText {
 
     private ErrorText() {}
 
-    /** An error response in one line. */
+    /** An error response in one line. Its reason often says only what has failed, so the last cause is added. */
     public static String of(ErrorResponse why) {
-        String text = nodes(why).stream()
-                .findFirst()
-                .map(n -> "node " + name(n) + ": " + n.text())
-                .orElse(why.reason());
-        return why.type() + ": " + steady(text);
+        List<NodeError> nodes = nodes(why);
+        if (!nodes.isEmpty()) {
+            return why.type() + ": "
+                    + steady("node " + name(nodes.getFirst()) + ": " + nodes.getFirst().text());
+        }
+        String text = why.type() + ": " + steady(why.reason());
+        if (why.causes().isEmpty()) {
+            return text;
+        }
+        String cause = steady(why.causes().getLast());
+        boolean isKnown = text.contains(cause.substring(cause.indexOf(':') + 1).strip());
+        return isKnown ? text : text + "; caused by " + cause;
     }
 
     /** The nodes that reported an error, always in the same order. */

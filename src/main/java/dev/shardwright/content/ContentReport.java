@@ -9,6 +9,7 @@ import dev.shardwright.api.content.ContentChange;
 import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -150,7 +151,7 @@ record ContentReport(ClusterContent resource, Instant now) {
 
     private static ContentFinding finding(Finding finding) {
         return new ContentFinding(
-                name(finding.id()), finding.reason().name(), shortened(finding.message(), LONGEST_MESSAGE));
+                name(finding.id()), finding.reason().name(), ShortText.of(finding.message(), LONGEST_MESSAGE));
     }
 
     private static String name(ObjectId id) {

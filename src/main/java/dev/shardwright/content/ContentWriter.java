@@ -6,7 +6,6 @@ import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.content.ContentApi;
@@ -173,7 +172,7 @@ final class ContentWriter {
     private Optional<String> ask(Function<ContentApi, Reply<Outcome<Done>>> request) {
         try {
             return cluster.ask(api -> request.apply(api.contentApi())) instanceof Outcome.Refused<Done>(var why)
-                    ? Optional.of(text(why))
+                    ? Optional.of(ErrorText.of(why))
                     : Optional.empty();
         } catch (WaitingException e) {
             if (e.reason() != ConnectionReason.UnexpectedAnswer) {
@@ -181,17 +180,5 @@ final class ContentWriter {
             }
             return Optional.of(e.getMessage());
         }
-    }
-
-    /** The reason of an invalid template only says that it is invalid. The last cause says why. */
-    private static String text(ErrorResponse why) {
-        String text = ErrorText.of(why);
-        return why.causes().stream()
-                .reduce((earlier, last) -> last)
-                .map(ErrorText::steady)
-                .filter(cause ->
-                        !text.contains(cause.substring(cause.indexOf(':') + 1).strip()))
-                .map(cause -> text + "; caused by " + cause)
-                .orElse(text);
     }
 }

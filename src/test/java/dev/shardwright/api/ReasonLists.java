@@ -27,6 +27,7 @@ final class ReasonLists {
             ConditionReason.Hibernating,
             ConditionReason.NodesMissing,
             ConditionReason.NotFormed,
+            ConditionReason.PlannedDowntime,
             ConditionReason.StateNotRecovered,
             ConditionReason.WaitingForElasticsearch);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.argocd.Kstatus;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -32,6 +33,7 @@ class ClusterStatesApiServerTest extends OperatorTest {
             version: 8.19.21
             nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
             """;
+    private static final String UUID_OF_CLUSTER = "q1w2e3r4t5y6u7i8o9p0ab";
     private static final String OWN = "clusterRef: {name: es}";
 
     /** The spec of each kind. The placeholder is for the fields that name the cluster. */
@@ -169,13 +171,15 @@ class ClusterStatesApiServerTest extends OperatorTest {
         patiently().until(() -> statefulSet("es-all") != null);
         PersistentVolumeClaim template =
                 statefulSet("es-all").getSpec().getVolumeClaimTemplates().getFirst();
-        keepClaim(template.getMetadata().getName() + "-es-all-0", template.getMetadata().getLabels());
+        Map<String, String> labels = new TreeMap<>(template.getMetadata().getLabels());
+        labels.put(Labels.CLUSTER_UUID, UUID_OF_CLUSTER);
         settle();
         stop();
+        keepClaim(template.getMetadata().getName() + "-es-all-0", labels);
         client.resource(live("es"))
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), """
-                        {"status": {"clusterUUID": "q1w2e3r4t5y6u7i8o9p0a_", "bootstrap": {"state": "Complete"}}}""");
+                        {"status": {"clusterUUID": "%s", "bootstrap": {"state": "Complete"}}}""".formatted(UUID_OF_CLUSTER));
         startOperator();
     }
 

@@ -38,6 +38,16 @@ class ErrorTextTest {
     }
 
     @Test
+    void theLastCauseIsNamedOnce() {
+        List<String> causes = List.of("i_o_exception: cannot read", "no_such_file_exception: /snap/index-3");
+
+        assertThat(ErrorText.of(new ErrorResponse(500, "repository_exception", "it failed", causes, List.of())))
+                .isEqualTo("repository_exception: it failed; caused by no_such_file_exception: /snap/index-3");
+        assertThat(ErrorText.of(new ErrorResponse(500, "repository_exception", "no /snap/index-3", causes, List.of())))
+                .isEqualTo("repository_exception: no /snap/index-3");
+    }
+
+    @Test
     void theOrderOfNodeErrorsDoesNotChangeTheText() {
         NodeError one = new NodeError("id-9", Optional.of("es-1"), "no.");
         NodeError two = new NodeError("id-1", Optional.of("es-2"), "no, too.");

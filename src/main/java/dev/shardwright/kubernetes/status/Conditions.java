@@ -2,6 +2,7 @@ package dev.shardwright.kubernetes.status;
 
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -25,7 +26,7 @@ public final class Conditions {
             String status,
             Reason reason,
             String message) {
-        String text = message.length() <= LONGEST ? message : message.substring(0, LONGEST - 3) + "...";
+        String text = message.length() <= LONGEST ? message : ShortText.of(message, LONGEST);
         String since = find(resource, type)
                 .filter(c -> c.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)

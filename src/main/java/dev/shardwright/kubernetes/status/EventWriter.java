@@ -4,6 +4,7 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -87,7 +88,7 @@ public final class EventWriter {
                 .endInvolvedObject()
                 .withType(type.name())
                 .withReason(reason.name())
-                .withMessage(message.length() <= LONGEST ? message : message.substring(0, LONGEST - 3) + "...")
+                .withMessage(message.length() <= LONGEST ? message : ShortText.of(message, LONGEST))
                 .withNewSource()
                 .withComponent(Names.OPERATOR)
                 .endSource()
