@@ -38,7 +38,8 @@ public final class ErrorText {
                     + steady("node " + name(nodes.getFirst()) + ": " + nodes.getFirst().text());
         }
         String text = why.type() + ": " + steady(why.reason());
-        if (why.causes().isEmpty()) {
+        // The causes of a verification are those of single nodes, in an order that changes.
+        if (why.causes().isEmpty() || why.type().equals("repository_verification_exception")) {
             return text;
         }
         String cause = steady(why.causes().getLast());

@@ -3,6 +3,7 @@ package dev.shardwright.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.connection.ClusterEndpoint;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import java.time.Duration;
@@ -13,11 +14,17 @@ import org.junit.jupiter.api.Test;
 class WaitingUserTest {
     private static final String USER = UserWorld.HOME + "/shop";
 
+    private static final String WRITER = "roles: [writer]";
+
     private final UserWorld world = new UserWorld();
+
+    WaitingUserTest() {
+        world.fileRoles.put("writer", "monitor");
+    }
 
     @Test
     void userOfAHibernatedClusterIsNotReadyAndKeepsItsLogin() {
-        Authentication login = world.ready(USER, "roles: [viewer]");
+        Authentication login = world.ready(USER, WRITER);
 
         world.objects.link = new LinkState.Unusable(ConnectionReason.ClusterHibernated, "it is hibernated");
         world.pass(Duration.ofHours(1));
@@ -25,6 +32,11 @@ class WaitingUserTest {
         assertThat(world.state(USER, "Stalled")).isEqualTo("False NoActionNeeded");
 
         world.objects.link = new LinkState.NotSeenYet();
+        world.restartOperator();
+        world.pass(UserWorld.TWO_MINUTES);
+        assertThat(world.state(USER, "Ready")).isEqualTo("False ClusterHibernated");
+
+        world.objects.link = new LinkState.Usable(new ClusterEndpoint("es", world.target()));
         world.pass(UserWorld.TWO_MINUTES);
         assertThat(world.state(USER, "Ready")).isEqualTo("True Available");
         assertThat(world.login(USER)).isEqualTo(login);
@@ -33,7 +45,7 @@ class WaitingUserTest {
     @Test
     void userOfAMissingClusterBecomesStalledByTimeAlone() {
         world.objects.cluster = Optional.empty();
-        world.apply(USER, "roles: [viewer]");
+        world.apply(USER, WRITER);
 
         world.pass(Duration.ofMinutes(14));
         assertThat(world.state(USER, "Stalled")).isEqualTo("False NoActionNeeded");
