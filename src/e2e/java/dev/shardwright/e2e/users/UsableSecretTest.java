@@ -50,7 +50,7 @@ class UsableSecretTest {
         supply(Map.of("tls.crt", chain, "tls.key", server.pkcs8()));
         users = new Resources(home).apply("ElasticUser", "app", USER);
         ClusterManifest manifest = ClusterManifest.load("single").put("/http/tls/secretName", "mine");
-        Cluster cluster = home.apply(manifest).awaitGreen();
+        Cluster cluster = home.apply(manifest);
         StrictClients clients = new StrictClients(home, folder);
 
         assertThat(awaitNotReady("app", "AddressUnusable")).contains(SERVICE, "search.example.org", "spec.url");
@@ -73,6 +73,7 @@ class UsableSecretTest {
         assertThat(home.secret("app", "url")).isEqualTo("https://kept." + home.name() + ".svc:443");
         assertThat(clients.thatConnect("app", "kept")).isEqualTo(StrictClients.ALL);
         awaitReady("outside");
+        cluster.awaitGreen();
         assertThat(clients.thatConnect("outside", SERVICE)).isEqualTo(StrictClients.ALL);
 
         supply(Map.of("tls.crt", server.certificate(), "tls.key", server.pkcs8(), "ca.crt", root.certificate()));

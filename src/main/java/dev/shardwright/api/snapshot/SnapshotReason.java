@@ -168,6 +168,12 @@ public enum SnapshotReason implements Reason {
             "False",
             "the directory is not in path.repo",
             "mount the volume on every node and list its path in path.repo"),
+    RepositoryDisabled(
+            AtOnce,
+            Repository,
+            "False",
+            "Elasticsearch has disabled the repository, because its files were deleted or changed",
+            "check that the storage has kept its files, and that no other cluster writes there"),
     StorageNotDurable(
             AtOnce,
             row(

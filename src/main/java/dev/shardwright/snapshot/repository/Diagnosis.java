@@ -90,6 +90,7 @@ record Diagnosis(SnapshotReason reason, String message) {
                     Sign.words("a file written by master"),
                     Sign.words("a file written by cluster")),
             new Symptom(SnapshotReason.NotOnEveryNode, Sign.words("RepositoryMissingException")),
+            new Symptom(SnapshotReason.RepositoryDisabled, Sign.words("The repository has been disabled")),
             new Symptom(SnapshotReason.InUse, Sign.words("repository that is currently used")),
             new Symptom(
                     SnapshotReason.SecondWriter,

@@ -13,6 +13,7 @@ public final class RepositoryReadiness {
     /** The reasons that a repository gets if its files, its volume or its bucket have disappeared. */
     private static final Set<SnapshotReason> OF_LOST_STORAGE = Set.of(
             SnapshotReason.NotVerified,
+            SnapshotReason.RepositoryDisabled,
             SnapshotReason.SecondWriter,
             SnapshotReason.BucketMissing,
             SnapshotReason.PathNotAllowed,

@@ -86,6 +86,7 @@ class LostSnapshotTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
+        "RepositoryDisabled, [r] The repository has been disabled to prevent data corruption, False SnapshotLost",
         "SecondWriter, its contents do not match its expected state, False SnapshotLost",
         "BucketMissing, The specified bucket does not exist, False SnapshotLost",
         "NotVerified, something unknown, True Completed",

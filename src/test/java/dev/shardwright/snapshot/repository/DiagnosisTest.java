@@ -47,6 +47,7 @@ class DiagnosisTest {
                 "InUse | | [r] trying to modify or unregister repository that is currently used (snapshot is in progress)",
                 "InUse | | trying to modify or unregister repository that is currently used",
                 "SecondWriter | | [r] concurrent modification of the index-N file, expected current generation [5] but it was not found in the repository",
+                "RepositoryDisabled | | [r] The repository has been disabled to prevent data corruption",
                 "SecondWriter | | Could not read repository data because the contents of the repository do not match its expected state.",
                 "UnknownClient | | Unknown client name [r]. Existing client configs: default",
                 "UnknownClient | | Unable to find client with name [r]",

@@ -129,7 +129,7 @@ class DurableStorageTest {
         world.refusal = "The repository has been disabled because its contents were found not to match its expected state";
         world.reconcile();
 
-        assertThat(world.ready().getStatus()).isEqualTo("False");
+        assertThat(state()).isEqualTo("False RepositoryDisabled");
         assertThat(world.ready().getMessage()).startsWith("/tmp/backup is on the emptyDir").contains("DELETE /_snapshot/r");
         assertThat(RepositoryReadiness.blocker(world.resource)).isPresent();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A user is ready only if a strict client can connect with nothing but its Secret. */
-class ConnectionTest {
+class SecretConnectionTest {
     private static final Instant END = NOW.plus(Duration.ofDays(90));
     private static final CompanyAuthority ROOT = CompanyAuthority.root("root", "EC", END);
     private static final CompanyAuthority TEAM = ROOT.issues("team", "EC", END, Map.of());
