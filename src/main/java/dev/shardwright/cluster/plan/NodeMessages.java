@@ -6,7 +6,6 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.cluster.observation.Advice;
-import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PodWait;
@@ -95,9 +94,7 @@ final class NodeMessages {
 
     /** What the plan says about a node, with what the node itself says. Why it does not start comes first. */
     static String withOwn(String planned, NodeView node, PlanContext s) {
-        boolean isDown = node.condition().state() == State.Failing
-                || node.condition().state() == State.Scheduling
-                || node.pod().filter(NodeCondition::hasFailingContainer).isPresent();
+        boolean isDown = node.fails() || node.condition().state() == State.Scheduling;
         return isDown ? join(of(node, s), planned) : join(planned, of(node, s));
     }
 

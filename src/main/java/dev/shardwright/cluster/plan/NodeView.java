@@ -66,6 +66,13 @@ public record NodeView(
                 && pod.filter(p -> NodeCondition.of(p).state() == State.Joining).isPresent();
     }
 
+    /** Whether its pod is refused, or one of its containers fails. Those of a pod that stops end with an exit code too. */
+    public boolean fails() {
+        return condition.state() == State.Failing
+                || (condition.state() != State.Leaving
+                        && pod.filter(NodeCondition::hasFailingContainer).isPresent());
+    }
+
     /** Whether the operator has registered its restart. */
     boolean isRegistered() {
         return shutdown.filter(ShutdownPlanner::isOurs).isPresent();

@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -30,7 +29,7 @@ final class ConditionMessages {
     /** Nodes with a problem come first. For example: d: unknown setting [x]. Correct it; a, b: starting. */
     static String of(List<NodePlan> nodes) {
         Collection<List<NodePlan>> groups = nodes.stream()
-                .sorted(Comparator.comparing(node -> !fails(node)))
+                .sorted(Comparator.comparing(node -> !node.view().fails()))
                 .collect(groupingBy(node -> text(node).replace(node.node(), ""), LinkedHashMap::new, toList()))
                 .values();
         int left = groups.stream().skip(MOST_NODES).mapToInt(List::size).sum();
@@ -53,7 +52,7 @@ final class ConditionMessages {
             return message;
         }
         return report.plan().bootstrap().state() == BootstrapStatus.State.Complete
-                        || report.missing().stream().anyMatch(ConditionMessages::fails)
+                        || report.missing().stream().anyMatch(node -> node.view().fails())
                 ? of(report.missing()) + "; " + message
                 : message.replaceAll("\\.$", "") + "; " + of(report.missing());
     }
@@ -138,11 +137,6 @@ final class ConditionMessages {
                         + ": a disk has exceeded the flood-stage watermark (index.blocks.read_only_allow_delete). Raise"
                         + " storage.size, add nodes, or delete indices. The block ends when the disk is below the high"
                         + " watermark");
-    }
-
-    static boolean fails(NodePlan node) {
-        return node.state() == State.Failing
-                || node.view().pod().filter(NodeCondition::hasFailingContainer).isPresent();
     }
 
     private static String text(NodePlan node) {

@@ -82,7 +82,7 @@ final class PlannedChange {
     }
 
     private static boolean isExpected(NodePlan node, boolean continues, ReconcileResult report) {
-        if (ConditionMessages.fails(node)) {
+        if (node.view().fails()) {
             return false;
         }
         Optional<NodePlanStatus> before = report.cluster().getStatus().plan().stream()
