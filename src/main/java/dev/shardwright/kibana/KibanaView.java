@@ -6,7 +6,6 @@ import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Login;
-import dev.shardwright.kibana.plan.OwnImage;
 import dev.shardwright.kibana.plan.Rollout;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kibana.resources.KibanaYml;

@@ -7,7 +7,6 @@ import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.Login;
-import dev.shardwright.kibana.plan.OwnImage;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;

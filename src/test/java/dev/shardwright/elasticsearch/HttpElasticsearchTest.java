@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.cluster.Shards;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
@@ -313,7 +314,7 @@ class HttpElasticsearchTest {
                 assertThat(api.health().asOptional()).isPresent();
                 assertThat(api.drain(Set.of("a")).asOptional()).isPresent();
                 assertThat(api.excludeFromVoting("a").asOptional()).isPresent();
-                assertThat(api.forgetShutdown("a")).isInstanceOf(Failure.class);
+                assertThat(Outcome.required(api.forgetShutdown("a"))).isInstanceOf(Failure.class);
             }
             assertThat(clients).hasSize(1);
         }

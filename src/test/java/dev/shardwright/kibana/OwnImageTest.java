@@ -1,9 +1,10 @@
-package dev.shardwright.kibana.plan;
+package dev.shardwright.kibana;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.kibana.plan.VersionRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,12 @@
-package dev.shardwright.kibana.plan;
+package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.PodTemplateRule;
+import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.resources.Rendering;
 import dev.shardwright.kubernetes.KibanaNames;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -14,14 +17,14 @@ import java.util.Optional;
  *
  * @param version the version in the tag; empty if it has none, or if the tags of this image are numbers of its own
  */
-public record OwnImage(String name, Optional<ElasticVersion> version) {
+record OwnImage(String name, Optional<ElasticVersion> version) {
     /**
      * The image in the spec; empty if there is none.
      *
      * @param deployed the pod template of the Deployment
      * @param cluster the version of the cluster, if it is known
      */
-    public static Optional<OwnImage> of(
+    static Optional<OwnImage> of(
             KibanaSpec spec, Optional<PodTemplateSpec> deployed, Optional<ElasticVersion> cluster) {
         return PodTemplateRule.ownImage(spec)
                 .map(name -> new OwnImage(name, version(ImageName.of(name), spec, deployed, cluster)));
@@ -54,7 +57,7 @@ public record OwnImage(String name, Optional<ElasticVersion> version) {
     }
 
     /** Without spec.version, Kibana has the version of its image, because the image cannot follow the cluster. */
-    public Optional<ElasticVersion> impliedVersion(Optional<ElasticVersion> running) {
+    Optional<ElasticVersion> impliedVersion(Optional<ElasticVersion> running) {
         return version.filter(tag -> running.isEmpty() || running.get().compareTo(tag) <= 0);
     }
 
@@ -63,7 +66,7 @@ public record OwnImage(String name, Optional<ElasticVersion> version) {
      *
      * @param asked spec.version
      */
-    public VersionRule check(VersionRule rule, Optional<ElasticVersion> asked, Optional<ElasticVersion> running) {
+    VersionRule check(VersionRule rule, Optional<ElasticVersion> asked, Optional<ElasticVersion> running) {
         if (version.isEmpty()) {
             return rule;
         }
