@@ -28,6 +28,7 @@ class NodeDoesNotStartTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Pattern END_OF_SENTENCE = Pattern.compile("\\. (?=[A-Z])");
 
+    /** To run only some of them, set the system property mistake to a regular expression. */
     static List<StartMistake> mistakes() {
         String only = System.getProperty("mistake", "");
         return StartMistake.ALL.stream()

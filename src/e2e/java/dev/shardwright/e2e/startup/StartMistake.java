@@ -155,8 +155,8 @@ public record StartMistake(
                     "a mistake in log4j2.properties",
                     PLAIN_LOG.replace("appender.console.type = Console\n", ""),
                     "{}",
-                    "No type attribute provided for Appender console",
-                    "log4j2.properties"));
+                    "log4j2.properties.*No type attribute provided for Appender console",
+                    "podTemplate"));
 
     /** Prepares the namespace, and returns the manifest with the mistake in this pool. */
     public ClusterManifest make(TestNamespace namespace, ClusterManifest manifest, String pool) {

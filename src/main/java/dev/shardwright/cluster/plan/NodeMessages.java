@@ -44,9 +44,11 @@ final class NodeMessages {
         String wait = node.pod()
                 .map(pod -> PodWait.describe(pod, s.seen(), s.now()))
                 .orElse("");
-        return node.condition().state() == State.Scheduling
-                ? join(wait, node.condition().message())
-                : join(node.condition().message(), wait);
+        String own = node.condition().message();
+        if (node.condition().state() != State.Scheduling || wait.isEmpty()) {
+            return join(own, wait);
+        }
+        return own.contains("unbound immediate PersistentVolumeClaims") ? wait : join(wait, own);
     }
 
     private static String unready(Shutdowns.Entry shutdown) {

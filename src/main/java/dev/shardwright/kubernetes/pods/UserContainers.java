@@ -27,10 +27,10 @@ public final class UserContainers {
                 .map(c -> c.getImage() != null
                         ? c
                         : new ContainerBuilder(c).withImage(image.orElse(null)).build())
-                .map(c -> isOwn(own, c) ? c : withRoot(c))
+                .map(c -> isOwn(own, c) ? c : withRoot(withLog(c)))
                 .toList();
         List<Container> containers = each(merged.getSpec().getContainers())
-                .map(c -> isOwn(own, c) ? c : withRoot(c))
+                .map(c -> isOwn(own, c) ? c : withRoot(withLog(c)))
                 .toList();
         return new PodTemplateSpecBuilder(merged)
                 .editSpec()
@@ -43,6 +43,15 @@ public final class UserContainers {
     private static boolean isOwn(PodTemplateSpec own, Container container) {
         return Stream.concat(own.getSpec().getInitContainers().stream(), own.getSpec().getContainers().stream())
                 .anyMatch(c -> c.getName().equals(container.getName()));
+    }
+
+    /** By default, Kubernetes reports only the exit code of a container that has failed. */
+    private static Container withLog(Container container) {
+        return container.getTerminationMessagePolicy() == null
+                ? new ContainerBuilder(container)
+                        .withTerminationMessagePolicy("FallbackToLogsOnError")
+                        .build()
+                : container;
     }
 
     private static Container withRoot(Container container) {

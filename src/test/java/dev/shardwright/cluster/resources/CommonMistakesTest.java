@@ -7,7 +7,12 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.QuantityNotation;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +63,25 @@ class CommonMistakesTest {
         assertThat(Planner.plan(cluster, World.settled(cluster).observe(), Fixtures.NOW)
                         .problems())
                 .isEmpty();
+    }
+
+    /** Without the policy, Kubernetes does not report why a container has failed. */
+    @Test
+    void addedContainersReportTheEndOfTheirLog() {
+        ElasticCluster cluster = withPod("initContainers: [{name: words}], containers: [{name: help, image: a},"
+                + " {name: silent, image: a, terminationMessagePolicy: File}]");
+        PodSpec pod = Revision.of(
+                        cluster,
+                        cluster.getSpec().nodePools().getFirst(),
+                        OptionalInt.empty(),
+                        "registry",
+                        digest -> Optional.empty())
+                .template()
+                .getSpec();
+        assertThat(Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()))
+                .filteredOn(container -> !"FallbackToLogsOnError".equals(container.getTerminationMessagePolicy()))
+                .extracting(Container::getName)
+                .containsExactly("silent");
     }
 
     @Test
