@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.backup;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
@@ -19,7 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backups are green only on storage that lasts, and only while their files exist. */
 @EndToEnd
@@ -31,13 +35,19 @@ class LastingStorageTest {
 
     private Resources resources;
 
-    @Test
+    static List<Integer> majors() {
+        return AVAILABLE.majors();
+    }
+
+    @Execution(ExecutionMode.CONCURRENT)
+    @ParameterizedTest(name = "version {0}")
+    @MethodSource("majors")
     @DisplayName("an emptyDir and the data volume protect nothing, and a restart shows which snapshots are gone")
-    void restartOfTheOnlyNode(TestNamespaces namespaces, Operator operator) {
+    void restartOfTheOnlyNode(int major, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        TestNamespace namespace = namespaces.open("lasting");
+        TestNamespace namespace = namespaces.open("lasting-" + major);
         ClusterManifest manifest = SharedFolder.in(namespace)
-                .mountedBy(ClusterManifest.load("single"))
+                .mountedBy(ClusterManifest.load("single").withVersion(AVAILABLE.major(major)))
                 .put("/config", "{path.repo: [/tmp/backup, /usr/share/elasticsearch/data/backup, /snapshots]}");
         resources = new Resources(namespace);
         repository("scratch", "relative");
@@ -68,7 +78,7 @@ class LastingStorageTest {
         resources.await(Snapshot.class, deleted, "Succeeded", "False", "SnapshotLost", SOON);
         resources.await(SnapshotSchedule.class, "shared", "Protected", "False", "SnapshotLost", SOON);
         assertThat(resources.state(SnapshotRepository.class, "scratch", "Ready"))
-                .contains("False", "is on the emptyDir");
+                .contains("False", "RepositoryDisabled", "is on the emptyDir");
         Waiting.until(
                 "no kept snapshot",
                 SOON,

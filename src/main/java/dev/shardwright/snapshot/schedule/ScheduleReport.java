@@ -4,6 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs, RecordedTimes drills, Instant now) {
     static final String READY = "Ready";
+    private static final String PROTECTED = "Protected";
 
     /** The clocks of two machines differ by less than this. */
     private static final Duration SKEW = Duration.ofMinutes(10);
@@ -64,7 +66,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
     }
 
     private List<Condition> conditions(State ready, State isProtected) {
-        List<Condition> results = List.of(condition(READY, ready), condition("Protected", isProtected));
+        List<Condition> results = List.of(condition(READY, ready), condition(PROTECTED, isProtected));
         if (ready.reason() == SnapshotReason.RepositoryNotReady && view.isRepositoryBusy()) {
             StalledRule.Wait wait = new StalledRule.Wait(ready.reason(), ready.message(), Urgency.Never);
             return StalledRule.with(view.schedule(), now, results, List.of(wait));
@@ -113,7 +115,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         if (!repository.isReady()) {
             return new State("False", repository.reason(), repository.message());
         }
-        Optional<State> notDurable = notDurable();
+        Optional<State> notDurable = notDurable(view.repository());
         if (notDurable.isPresent()) {
             return notDurable.get();
         }
@@ -129,11 +131,35 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                                 + nextRun.map(Instant::toString).orElse("no time"));
     }
 
-    private Optional<State> notDurable() {
-        return view.repository()
+    private static Optional<State> notDurable(Optional<SnapshotRepository> repository) {
+        return repository
                 .filter(RepositoryReadiness::isNotDurable)
                 .flatMap(RepositoryReadiness::whyNotReady)
                 .map(why -> new State("False", SnapshotReason.StorageNotDurable, why));
+    }
+
+    /** Why the repository of the newest successful snapshot protects nothing. Without one, it is that of the next run. */
+    private Optional<State> storageProblem() {
+        Optional<Run> newest = view.newestGood();
+        Optional<SnapshotRepository> repository = ScheduleView.named(
+                newest.map(Run::repository).orElse(view.repositoryName()),
+                view.all().repositories());
+        Optional<State> notDurable = notDurable(repository).or(() -> notDurable(view.repository()));
+        Optional<String> notReady = repository.flatMap(RepositoryReadiness::whyNotReady);
+        if (notDurable.isPresent()) {
+            return notDurable;
+        }
+        if (repository.isPresent() && notReady.isEmpty()) {
+            return Optional.empty();
+        }
+        if (newest.isPresent()
+                && repository.filter(RepositoryReadiness::mayHaveLostSnapshots).isPresent()) {
+            return Optional.of(new State("False", SnapshotReason.RepositoryNotReady, notReady.orElseThrow()));
+        }
+        // While the nodes restart or are hibernated, the repository has another reason, and its storage is no better.
+        return Conditions.find(view.schedule(), PROTECTED)
+                .filter(SnapshotReason.StorageNotDurable::isOf)
+                .map(before -> new State("False", SnapshotReason.StorageNotDurable, before.getMessage()));
     }
 
     /** A result that decides about the condition Protected. */
@@ -150,10 +176,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                     SnapshotReason.InvalidSchedule,
                     "spec.schedule or spec.timeZone is not valid: no snapshots are taken");
         }
-        Optional<State> ofStorage = notDurable().or(() -> view.repository()
-                .filter(repository -> success.isPresent() && RepositoryReadiness.mayHaveLostSnapshots(repository))
-                .flatMap(RepositoryReadiness::whyNotReady)
-                .map(why -> new State("False", SnapshotReason.RepositoryNotReady, why)));
+        Optional<State> ofStorage = storageProblem();
         if (ofStorage.isPresent()) {
             return ofStorage.get();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -77,6 +78,37 @@ class ScheduleStatusTest {
             assertThat(scene.condition(type).getStatus()).isEqualTo("False");
             assertThat(scene.condition(type).getReason()).isEqualTo(reason);
         }
+    }
+
+    @Test
+    void storageThatDoesNotLastProtectsNothingWhileItsClusterIsHibernated() {
+        Scene scene = scene("good good good").repository("clusterRef: {name: es}\nfs: {location: /b}", "False");
+        Condition ofRepository =
+                scene.repositories.getFirst().getStatus().conditions().getFirst();
+        ofRepository.setReason("StorageNotDurable");
+        scene.settled(NOW);
+
+        ofRepository.setReason("ClusterHibernated");
+        scene.settled(NOW);
+        assertThat(scene.condition("Protected").getReason()).isEqualTo("StorageNotDurable");
+
+        scene.repository("clusterRef: {name: es}\nfs: {location: /b}", "True").settled(NOW);
+        assertThat(scene.condition("Protected").getStatus()).isEqualTo("True");
+    }
+
+    @Test
+    void anotherRepositoryProtectsOnlyAfterItsFirstRun() {
+        Scene scene = scene("good good good").repository("clusterRef: {name: es}\nfs: {location: /b}", "False");
+        SnapshotRepository earlier = scene.repositories.getFirst();
+        earlier.getStatus().conditions().getFirst().setReason("StorageNotDurable");
+        scene.repository("clusterRef: {name: es}\nfs: {location: /c}", "True");
+        scene.identify(scene.repositories.getFirst(), "lasting");
+        scene.repositories.add(earlier);
+
+        scene.spec(NIGHTLY.replace("backups", "lasting")).settled(NOW);
+
+        assertThat(scene.condition("Ready").getStatus()).isEqualTo("True");
+        assertThat(scene.condition("Protected").getReason()).isEqualTo("StorageNotDurable");
     }
 
     @Test
