@@ -1,17 +1,22 @@
 package dev.shardwright.witness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the answer to {@code GET _nodes} with what the user has written. */
 record NodeComparison(PlainObject cluster, JsonNode answer) {
     /** Elasticsearch leaves settings out of its answer if they can be secret. */
     private static final Pattern HIDDEN = Pattern.compile(
             "xpack[.]security[.](authc[.]realms|hide_settings).*|.*[.]ssl[.].*|xpack[.](notification|monitoring)[.].*");
+
+    private static final Path HOME = Path.of("/usr/share/elasticsearch");
 
     /** A value with a variable has another value in the node. */
     private static final Pattern VARIABLE = Pattern.compile("[$][{(]");
@@ -116,10 +121,20 @@ record NodeComparison(PlainObject cluster, JsonNode answer) {
                     other.add("does not have the setting " + key);
                 }
             } else if (!VARIABLE.matcher(value).find()
-                    && !WrittenNode.text(reported).equals(value)) {
+                    && !WrittenNode.text(reported).equals(asReported(key, value))) {
                 other.add("has %s: %s, not %s".formatted(key, WrittenNode.text(reported), value));
             }
         });
         return other;
+    }
+
+    /** Elasticsearch reports its paths in their shortest, absolute form. */
+    private static String asReported(String key, String value) {
+        if (!key.startsWith("path.") || value.isEmpty()) {
+            return value;
+        }
+        return Stream.of(value.split(",", -1))
+                .map(path -> HOME.resolve(path.strip()).normalize().toString())
+                .collect(Collectors.joining(","));
     }
 }

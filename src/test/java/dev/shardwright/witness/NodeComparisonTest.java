@@ -14,7 +14,7 @@ class NodeComparisonTest {
               plugins: [analysis-icu, repository-s3, "https://example.org/own.zip"]
               config:
                 node: {attr: {rack: of-spec, room: a}}
-                path.repo: [/a, /b]
+                path.repo: [/a/, /c/../b]
                 node.attr.host: ${HOST}
                 xpack.security.authc.realms.ldap.one.url: hidden
               nodePools:
@@ -72,7 +72,7 @@ class NodeComparisonTest {
             row: "7"             | row: "8"             | has node.attr.row: 8, not 7
             floor: "3"           | floor: "4"           | has node.attr.floor: 4, not 3
             buckets: "5"         | buckets: "6"         | has search.max_buckets: 6, not 5
-            [/a, /b]             | [/a]                 | has path.repo: /a, not /a,/b
+            [/a, /b]             | [/a]                 | has path.repo: /a, not /a/,/c/../b
             [-Down=yes]          | []                   | runs without the Java option -Down=yes
             cluster_name: search | cluster_name: other  | the cluster has the name "other"
             """)

@@ -4,8 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,18 +21,17 @@ public final class Witness {
 
     private final Kubernetes kubernetes;
     private final Consumer<String> log;
-    private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
     public Witness(KubernetesClient client, Consumer<String> log) {
         this.kubernetes = new Kubernetes(client);
         this.log = log;
     }
 
-    /** Throws an AssertionError if the resource makes a claim that is not true. It checks each version only once. */
+    /** Throws an AssertionError if the resource makes a claim that is not true. */
     public void check(String kind, String namespace, String name) {
         Supplier<Optional<PlainObject>> read = () -> kubernetes.find(kind, namespace, name);
         PlainObject resource = read.get().orElse(null);
-        if (resource == null || checked.contains(version(resource))) {
+        if (resource == null) {
             return;
         }
         for (Claim claim : Claim.ALL) {
@@ -43,7 +40,6 @@ public final class Witness {
                 log.accept("  witness: %s %s, %s: %s".formatted(kind, name, claim.inWords(), result));
             }
         }
-        checked.add(version(resource));
     }
 
     /** An objection counts only if the resource makes the claim before and after it, for the same spec. */
@@ -94,9 +90,5 @@ public final class Witness {
                         },
                         Optional::isPresent);
         return verdict.orElseThrow();
-    }
-
-    private static String version(PlainObject resource) {
-        return resource.text("/metadata/uid") + "/" + resource.text("/metadata/resourceVersion");
     }
 }
