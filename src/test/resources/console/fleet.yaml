@@ -28,9 +28,9 @@ status:
   clusterUUID: pV0f5hJzQ1mXk3bA9tWcUg
   waitingFor: "ClusterNotHealthy: search-data-0 waits for orders-2026.03[2], orders-2026.03[5] to recover"
   conditions:
-  - {type: Ready, status: "True", reason: AllNodesReady, lastTransitionTime: "2026-03-12T09:38:50Z", message: "all 6 nodes are in the cluster; yellow: all primary shards are assigned, 2 replicas are not (2 initializing); no data is lost, but if another node fails, data may become unavailable"}
+  - {type: Ready, status: "True", reason: AllNodesReady, lastTransitionTime: "2026-03-12T09:38:50Z", message: "all 6 nodes are in the cluster; yellow: all data is available, but 2 shard copies are still starting"}
   - {type: Bootstrapped, status: "True", reason: Formed, lastTransitionTime: "2025-11-03T08:12:40Z", message: the cluster has formed}
-  - {type: Reconciling, status: "True", reason: ChangesPending, lastTransitionTime: "2026-03-12T09:33:10Z", message: "5 member (search-data-0: waits for orders-2026.03[2], orders-2026.03[5] to recover, search-data-1: waits for orders-2026.03[2], orders-2026.03[5] to recover, search-master-0: waits for search-data-0 to run 9.5.3: master nodes are restarted last, search-master-1: waits for search-data-0 to run 9.5.3: master nodes are restarted last, search-master-2: waits for search-data-0 to run 9.5.3: master nodes are restarted last)"}
+  - {type: Reconciling, status: "True", reason: ChangesPending, lastTransitionTime: "2026-03-12T09:33:10Z", message: "search-data-0, search-data-1: waits for orders-2026.03[2], orders-2026.03[5] to recover; search-master-0: waits for search-data-0 to run 9.5.3: master nodes are restarted last; search-master-1: waits for search-data-0 to run 9.5.3: master nodes are restarted last; search-master-2: waits for search-data-0 to run 9.5.3: master nodes are restarted last"}
   - {type: Stalled, status: "False", reason: NoActionNeeded, lastTransitionTime: "2025-11-03T08:11:02Z", message: no action needed}
   plan:
   - {node: search-data-0, state: Member, intent: Restart, blockedBy: ClusterNotHealthy, message: "waits for orders-2026.03[2], orders-2026.03[5] to recover"}
@@ -123,16 +123,16 @@ status:
   health: green
   nodes: 3/4
   version: 9.5.3
-  waitingFor: "NodesUnschedulable: 1 scheduling (audit-node-3: 0/6 nodes are available: 6 Insufficient memory)"
+  waitingFor: "NodesUnschedulable: audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources"
   conditions:
-  - {type: Ready, status: "False", reason: NodesMissing, lastTransitionTime: "2026-03-12T09:19:00Z", message: "3 of 4 nodes are in the cluster; 1 scheduling (audit-node-3: 0/6 nodes are available: 6 Insufficient memory); health green: all shards are assigned"}
-  - {type: Reconciling, status: "True", reason: ChangesPending, lastTransitionTime: "2026-03-12T09:19:00Z", message: "1 scheduling (audit-node-3: 0/6 nodes are available: 6 Insufficient memory)"}
-  - {type: Stalled, status: "True", reason: NodesUnschedulable, lastTransitionTime: "2026-03-12T09:20:00Z", message: "1 scheduling (audit-node-3: 0/6 nodes are available: 6 Insufficient memory)"}
+  - {type: Ready, status: "False", reason: NodesMissing, lastTransitionTime: "2026-03-12T09:19:00Z", message: "audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources; 3 of 4 nodes are in the cluster; health green: all shards are assigned"}
+  - {type: Reconciling, status: "True", reason: ChangesPending, lastTransitionTime: "2026-03-12T09:19:00Z", message: "audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources"}
+  - {type: Stalled, status: "True", reason: NodesUnschedulable, lastTransitionTime: "2026-03-12T09:20:00Z", message: "audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources"}
   plan:
   - {node: audit-node-0, state: Member, intent: Keep}
   - {node: audit-node-1, state: Member, intent: Keep}
   - {node: audit-node-2, state: Member, intent: Keep}
-  - {node: audit-node-3, state: Scheduling, intent: Create, message: "0/6 nodes are available: 6 Insufficient memory"}
+  - {node: audit-node-3, state: Scheduling, intent: Create, message: "no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources"}
 ---
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
@@ -443,7 +443,7 @@ metadata: {name: search.1, namespace: shop}
 involvedObject: {apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, namespace: shop, name: search}
 type: Normal
 reason: ChangesPending
-message: "6 member (search-data-0, search-data-1, search-data-2, search-master-0, search-master-1, search-master-2)"
+message: "search-data-0, search-data-1, search-data-2, search-master-0, search-master-1, search-master-2: runs an earlier spec"
 lastTimestamp: "2026-03-12T09:33:10Z"
 count: 1
 ---
@@ -453,7 +453,7 @@ metadata: {name: search.2, namespace: shop}
 involvedObject: {apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, namespace: shop, name: search}
 type: Normal
 reason: NodesMissing
-message: "5 of 6 nodes are in the cluster; 1 starting (search-data-2)"
+message: "planned change: search-data-2: starting; 5 of 6 nodes are in the cluster"
 lastTimestamp: "2026-03-12T09:37:25Z"
 count: 1
 ---
@@ -463,6 +463,6 @@ metadata: {name: audit.1, namespace: payments}
 involvedObject: {apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, namespace: payments, name: audit}
 type: Warning
 reason: NodesUnschedulable
-message: "1 scheduling (audit-node-3: 0/6 nodes are available: 6 Insufficient memory)"
+message: "audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources"
 lastTimestamp: "2026-03-12T09:20:00Z"
 count: 1

@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.NodeRole;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.NodePlan;
@@ -11,9 +12,11 @@ import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.VolumeReplacement;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,7 +55,10 @@ final class PlannedChange {
     /** The rules stop a second node only if the cluster stays available, so an outage then has another cause. */
     static boolean explainsOutage(ReconcileResult report) {
         boolean restarts = report.plan().nodes().stream().anyMatch(node -> node.intent() == Intent.Restart);
-        return explains(report) && (!restarts || report.missing().size() <= 1);
+        long stopped = report.missing().stream()
+                .filter(node -> !waitsForMaster(node, report))
+                .count();
+        return explains(report) && (!restarts || stopped <= 1);
     }
 
     /** When the last node has had enough time to open its shards; empty if the status does not wait for that. */
@@ -63,8 +69,11 @@ final class PlannedChange {
         if (!waits) {
             return Optional.empty();
         }
-        return report.seen().pods().stream()
-                .flatMap(pod -> NodeCondition.changed("Ready", pod).stream())
+        return endOfRecovery(report.seen().pods().stream());
+    }
+
+    private static Optional<Instant> endOfRecovery(Stream<Pod> pods) {
+        return pods.flatMap(pod -> NodeCondition.changed("Ready", pod).stream())
                 .max(Comparator.naturalOrder())
                 .map(ready -> ready.plus(RECOVERY));
     }
@@ -91,7 +100,22 @@ final class PlannedChange {
         if (before.isEmpty() || isRestarted(node, before.get()) || getsRequestedVolume(node)) {
             return true;
         }
-        return continues && !before.get().state().equals(State.Member.name());
+        return continues && (!before.get().state().equals(State.Member.name()) || waitsForMaster(node, report));
+    }
+
+    /** With fewer than three master nodes, the restart of one can leave all others without a master, and so not ready. */
+    private static boolean waitsForMaster(NodePlan node, ReconcileResult report) {
+        List<NodePlan> masters = report.plan().nodes().stream()
+                .filter(other -> other.view().roles().contains(NodeRole.MASTER.elasticsearchName()))
+                .toList();
+        return node.state() == State.Joining
+                && masters.size() < 3
+                && masters.stream()
+                        .anyMatch(master -> master.state() != State.Member
+                                ? !master.node().equals(node.node())
+                                : endOfRecovery(master.view().pod().stream())
+                                        .filter(report.now()::isBefore)
+                                        .isPresent());
     }
 
     /** The written plan can be some seconds old, so it may still show the rule that blocked the restart. */

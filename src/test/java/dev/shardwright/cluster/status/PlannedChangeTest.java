@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A healthy, planned operation causes no Warning event, and a failure during it still does. */
@@ -100,6 +101,21 @@ class PlannedChangeTest {
                         .answers(a -> a.shards("logs/0: - -").health(Status.RED))))
                 .startsWith("False HealthRed");
         assertThat(warnings).containsExactly("HealthRed");
+    }
+
+    /** Nodes without a master are not ready. */
+    @Test
+    void restartOfTheOnlyMaster() {
+        Supplier<Scene> small = () -> Scene.running("master 1 master", "data 2 data");
+        next(small.get().changed().current("es-data-0", "es-data-1"));
+        next(small.get().changed().current("es-data-0", "es-data-1").away("es-master-0"));
+        Scene waiting = small.get().pod("es-master-0", Pods::running).pod("es-data-0", Pods::running);
+        assertThat(next(silent(waiting, FailureKind.NO_MASTER))).startsWith("False PlannedDowntime");
+        Scene elected = small.get()
+                .pod("es-master-0", pod -> pod.running().condition("Ready", "True", ago(2)))
+                .pod("es-data-1", Pods::running);
+        assertThat(next(elected)).startsWith("False NodesMissing: planned change");
+        assertThat(warnings).isEmpty();
     }
 
     @Test
