@@ -66,7 +66,7 @@ class WhatRunsTest {
         namespace.apply(CONFIG_MAPS);
         ClusterManifest plain = ClusterManifest.load("single")
                 .putInPool("node", "heap", "384Mi")
-                .put("/config", "{node.attr: {rack: a, hall: one}, search.max_buckets: 1000, path.repo: [/tmp/a/../b/]}");
+                .put("/config", "{node.attr: {rack: a, hall: one}, search.max_buckets: 1000, path.repo: [/tmp/backup]}");
         Cluster cluster = namespace.apply(plain.putInPool("node", "podTemplate", OVERRIDES));
         assertThat(awaitReconciling(cluster, "DiffersFromSpec", ""))
                 .contains("heap is 384Mi, but the heap is 400Mi on single-node-0")

@@ -91,7 +91,7 @@ final class StepRunner {
     }
 
     private static String reasonOf(ErrorResponse error) {
-        String outer = error.reason().isEmpty() ? error.type() : error.reason();
+        String outer = error.reason().isEmpty() ? error.type() : error.reason().replaceAll(";$", "");
         return "Elasticsearch answers: "
                 + outer + (error.causes().isEmpty() ? "" : " (" + error.causes().getLast() + ")");
     }

@@ -31,15 +31,19 @@ public final class FailedStep {
         }
         return Optional.of(new Problem(
                 ConditionReason.RequestRefused,
-                failure.get().message().replaceAll("[.;]$", "") + ". "
+                failure.get().message().replaceAll("[.]$", "") + ". "
                         + remedy(failure.get().refusal().get()) + ". The operator then continues"));
     }
 
     /** What a node waits for while the step that a rule needs has no effect yet. */
     static String orElse(PlanContext s, String notDone, String underWay) {
-        return s.seen().elasticsearch().stepFailure().isPresent()
-                ? notDone + ", because a request to Elasticsearch has failed: see the condition Reconciling"
-                : underWay;
+        Optional<StepFailure> failure = s.seen().elasticsearch().stepFailure();
+        if (failure.isEmpty()) {
+            return underWay;
+        }
+        return failure.get().refusal().isPresent()
+                ? notDone + ", because Elasticsearch refuses a request: see the condition Stalled"
+                : notDone + ", because a request to Elasticsearch has failed";
     }
 
     private static String remedy(ErrorResponse error) {

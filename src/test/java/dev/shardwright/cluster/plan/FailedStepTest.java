@@ -42,13 +42,13 @@ class FailedStepTest {
             delimiter = '|',
             value = {
                 ARCHIVED + " | {\"persistent\": {\"archived.*\": null}",
-                "blocked by: [FORBIDDEN/6/cluster read-only (api)]; | \"cluster.blocks.read_only\": null",
+                "blocked by: [FORBIDDEN/6/cluster read-only (api)] | \"cluster.blocks.read_only\": null",
                 "something new | Correct this in Elasticsearch"
             })
     void refusedDrainIsAProblemWithReasonAndRemedy(String reason, String remedy) {
         Scene scene = refusing(shrinking(), new ElasticsearchStep.Drain(Set.of("es-data-1")), reason);
         assertThat(problem(scene).orElseThrow().reason()).isEqualTo(ConditionReason.RequestRefused);
-        assertThat(problem(scene).orElseThrow().message()).contains(reason.replace(";", ""), remedy);
+        assertThat(problem(scene).orElseThrow().message()).contains(reason, remedy);
         assertThat(scene.node("es-data-1").message())
                 .contains("its drain has not started")
                 .doesNotContain("being moved");
