@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** When an objection fails a test. */
-class WitnessTest {
+class RepeatedCheckTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final String READY = """
             kind: Kibana
@@ -61,11 +61,11 @@ class WitnessTest {
                 throw objections.remove();
             }
         });
-        return Witness.verdict(
+        return new RepeatedCheck(
                 claim,
                 null,
                 new PlainObject(Json.yaml(READY)),
                 () -> Optional.of(new PlainObject(Json.yaml(later))),
-                patience);
+                patience).result();
     }
 }
