@@ -44,13 +44,15 @@ final class ClusterPoll {
      * @param savedObjects whether to look for saved objects, also if the version does not depend on them
      * @param wanted spec.version
      * @param deployed when it changes, the last answer is not used: a pod may have migrated the saved objects since
+     * @param unverified the revision of the pods, if only the saved objects show the version in their image
      */
     record Query(
             Target target,
             Optional<Login> login,
             boolean savedObjects,
             Optional<ElasticVersion> wanted,
-            DeployedVersion deployed) {
+            DeployedVersion deployed,
+            Optional<String> unverified) {
 
         /** @param lowest the lowest version of a node */
         boolean needsSavedObjects(ElasticVersion lowest) {
@@ -79,22 +81,22 @@ final class ClusterPoll {
      * again.
      */
     Optional<Reply<State>> latest(ResourceID kibana, Query query, Duration lasts) {
-        return answers.read(kibana, query, lasts, before -> ask(query));
+        return answers.read(kibana, query, lasts, before -> ask(query, before.flatMap(Reply::asOptional)));
     }
 
     void forget(ResourceID kibana) {
         answers.forget(kibana);
     }
 
-    private static Reply<State> ask(Query query) {
+    private static Reply<State> ask(Query query, Optional<State> before) {
         try (HttpElasticsearch cluster = new HttpElasticsearch(query.target())) {
-            return cluster.health().then(health -> cluster.versions().then(nodes -> state(query, health, nodes)));
+            return cluster.health().then(health -> cluster.versions().then(nodes -> state(query, health, nodes, before)));
         } catch (RuntimeException e) { // for example, ca.crt has no certificate
             return Reply.failure(FailureKind.UNEXPECTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Reply<State> state(Query query, ClusterHealth health, List<NodeVersion> nodes) {
+    private static Reply<State> state(Query query, ClusterHealth health, List<NodeVersion> nodes, Optional<State> before) {
         List<ElasticVersion> versions = nodes.stream()
                 .flatMap(node -> ElasticVersion.parse(node.version()).stream())
                 .toList();
@@ -112,7 +114,17 @@ final class ClusterPoll {
                 Collections.frequency(versions, lowest),
                 health.status() == ClusterHealth.Status.RED,
                 accepted,
-                query.needsSavedObjects(lowest) ? savedObjects(query.target()) : Optional.empty()));
+                savedObjects(query, lowest, before)));
+    }
+
+    /** To verify an image, they are read only once: Elasticsearch serializes their mappings for the answer. */
+    private static Optional<SavedObjects> savedObjects(Query query, ElasticVersion lowest, Optional<State> before) {
+        if (query.needsSavedObjects(lowest)) {
+            return savedObjects(query.target());
+        }
+        return query.unverified().isEmpty()
+                ? Optional.empty()
+                : before.flatMap(State::savedObjects).or(() -> savedObjects(query.target()));
     }
 
     /** Each node loads new users by itself, within about two minutes. */

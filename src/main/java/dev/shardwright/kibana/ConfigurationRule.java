@@ -71,7 +71,9 @@ final class ConfigurationRule {
         List<Finding> obstacles = Stream.concat(obstacles(), http.finding().filter(any -> !hasCertificate).stream())
                 .toList();
         List<Finding> findings = Stream.of(
-                        held.stream(), http.finding().filter(any -> hasCertificate).stream(), obstacles.stream())
+                        held.stream(), http.finding().filter(any -> hasCertificate).stream(),
+                        obstacles.stream(),
+                        cluster.problemOfImage(view).stream())
                 .flatMap(Function.identity())
                 .toList();
         KeysRule keys = keys();

@@ -97,7 +97,8 @@ final class KibanaObserver {
                 access.hasNewLogin(view) ? access.login(view) : Optional.empty(),
                 view.mayNeedKeys() || view.running().isEmpty(),
                 view.wantedVersion(Optional.empty()),
-                view.deployedVersion());
+                view.deployedVersion(),
+                view.unverifiedRevision());
         return poll.latest(ResourceID.fromResource(view.kibana()), query, Intervals.ofAnswer(view, access));
     }
 

@@ -123,6 +123,15 @@ record KibanaView(
                 .or(() -> ownImage(cluster).flatMap(image -> image.impliedVersion(running())));
     }
 
+    /** The revision that all pods run, if the tag of their image does not show its version. */
+    Optional<String> unverifiedRevision() {
+        if (spec().replicas() == 0
+                || ownImage(Optional.empty()).filter(image -> image.version().isEmpty()).isEmpty()) {
+            return Optional.empty();
+        }
+        return deployed.map(Rendering::revision).filter(revision -> rollout.isComplete(revision, spec().replicas()));
+    }
+
     DeployedVersion deployedVersion() {
         return DeployedVersion.of(running(), rollout, spec().replicas());
     }

@@ -76,6 +76,14 @@ record ObservedCluster(
                 .orElse(result);
     }
 
+    /** Whether pods run an earlier version than the one for which they were created. */
+    Optional<Finding> problemOfImage(KibanaView view) {
+        if (view.unverifiedRevision().isEmpty() || view.running().isEmpty() || savedObjects().isEmpty()) {
+            return Optional.empty();
+        }
+        return OwnImage.earlierThan(view.running().get(), savedObjects().get());
+    }
+
     /** Why a cluster that {@linkplain #isKnown is known} does not answer. */
     Optional<Finding> noAnswer(KibanaView view) {
         return state(view) instanceof ClusterState.Unknown(Finding why) ? Optional.of(why) : Optional.empty();

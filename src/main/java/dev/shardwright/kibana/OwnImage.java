@@ -6,6 +6,7 @@ import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.PodTemplateRule;
+import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.resources.Rendering;
 import dev.shardwright.kubernetes.KibanaNames;
@@ -13,7 +14,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Optional;
 
 /**
- * The image that a user has chosen for Kibana, against the version that Kibana is to run. Only the tag shows what it contains.
+ * The image that a user has chosen for Kibana, against the version that Kibana is to run. Before it runs, only the tag shows what it
+ * contains.
  *
  * @param version the version in the tag; empty if it has none, or if the tags of this image are numbers of its own
  */
@@ -59,6 +61,21 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
     /** Without spec.version, Kibana has the version of its image, because the image cannot follow the cluster. */
     Optional<ElasticVersion> impliedVersion(Optional<ElasticVersion> running) {
         return version.filter(tag -> running.isEmpty() || running.get().compareTo(tag) <= 0);
+    }
+
+    /**
+     * A Kibana that is ready has left its version in the saved objects. This only reports, and holds no change.
+     *
+     * @param running the version for which the pods were created
+     */
+    static Optional<Finding> earlierThan(ElasticVersion running, SavedObjects saved) {
+        return saved.version()
+                .filter(shown -> shown.compareTo(running) < 0)
+                .map(shown -> new Finding(
+                        KibanaReason.InvalidSpec,
+                        "the image of the pods has Kibana " + shown + ", as the saved objects show, but Kibana is to run "
+                                + running + ". Use an image of " + running + ". To stay with " + shown
+                                + ", set spec.version to it, and spec.replicas to 0 until status.version has changed"));
     }
 
     /**

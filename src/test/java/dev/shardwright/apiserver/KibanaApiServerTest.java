@@ -333,6 +333,30 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     @Test
+    void savedObjectsShowThatAnImageWithAnOwnTagHasAnEarlierVersion() {
+        runs("8.19.20", "version: 8.19.20\nimage: mine:1.4.2");
+        upgradeCluster("8.19.21");
+        apply("version: 8.19.21\nimage: mine:1.4.2");
+        patiently().until(() -> deployment()
+                .getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getAnnotations()
+                .containsValue("8.19.21"));
+        deletePods();
+        startPod("2");
+        becomes("Stalled", "True InvalidSpec");
+        assertThat(condition("Stalled").getMessage()).contains("the image of the pods has Kibana 8.19.20");
+
+        apply("version: 8.19.21\nimage: mine:1.4.3");
+        patiently().until(() -> image().equals("mine:1.4.3"));
+        migratedBy("8.19.21");
+        deletePods();
+        startPod("3");
+        becomes("Stalled", "False NoActionNeeded");
+    }
+
+    @Test
     void ownTagsAreNoVersions() {
         runs("8.19.21", "image: mine:1.4.2");
         apply("image: mine:8.0.0");

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ final class SettingsComparison {
             String dynamic = overridden.get(entry.name());
             String asked = entry.place() + " sets " + entry.name()
                     + (entry.isLiteral() ? " to " + shown(entry.text()) : "");
-            if (dynamic != null && !isSame(entry.name(), entry.isLiteral() ? entry.text() : actual, dynamic)) {
+            if (dynamic != null && !isSameInAnyCase(entry.name(), entry.isLiteral() ? entry.text() : actual, dynamic)) {
                 differences.add(new Difference(
                         asked,
                         "it is " + shown(dynamic),
@@ -80,6 +81,11 @@ final class SettingsComparison {
 
     private static boolean isAlwaysReported(String name) {
         return NEVER_HIDDEN.matcher(name).matches() && !IN_A_LIST.matcher(name).matches();
+    }
+
+    /** Units and levels, such as 50MB and DEBUG, are the usual values of dynamic settings. */
+    private static boolean isSameInAnyCase(String name, String one, String other) {
+        return isSame(name, one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 
     private static boolean isSame(String name, String one, String other) {

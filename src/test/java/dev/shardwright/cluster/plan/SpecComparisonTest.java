@@ -140,10 +140,16 @@ class SpecComparisonTest {
     }
 
     @Test
+    void sameValueInTheClusterIsNoDifference() {
+        settings = Map.of("indices.recovery.max_bytes_per_sec", "50mb");
+        overridden = Map.of("indices.recovery.max_bytes_per_sec", "50MB");
+        assertThat(compare("config: {indices.recovery.max_bytes_per_sec: 50mb}", ""))
+                .isEmpty();
+    }
+
+    @Test
     void settingThatTheClusterOverrides() {
         settings = Map.of("search.max_buckets", "100");
-        overridden = Map.of("search.max_buckets", "100");
-        assertThat(compare("config: {search.max_buckets: 100}", "")).isEmpty();
         overridden = Map.of("search.max_buckets", "200");
         assertThat(message("config: {search.max_buckets: 100}", ""))
                 .startsWith("spec.nodePools[all].config sets search.max_buckets to 100, but it is 200")
