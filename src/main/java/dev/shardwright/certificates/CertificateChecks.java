@@ -113,14 +113,10 @@ public final class CertificateChecks {
         return servers.of(() -> ServerChain.ofAuthority(chain, trustedPem), "authority", chain, trustedPem);
     }
 
-    /** The trusted certificates with the {@linkplain ServerChain#missingRoot root that they lack}, if it is known. */
-    public String withRoot(String presentedPem, String trustedPem) {
+    /** See {@link ServerChain#missingRoot}. */
+    public Optional<String> missingRoot(String presentedPem, String trustedPem) {
         return roots.of(
-                        () -> ServerChain.missingRoot(presentedPem, trustedPem, publicRoots.get()),
-                        presentedPem,
-                        trustedPem)
-                .map(root -> trustedPem.stripTrailing() + "\n" + root)
-                .orElse(trustedPem);
+                () -> ServerChain.missingRoot(presentedPem, trustedPem, publicRoots.get()), presentedPem, trustedPem);
     }
 
     Optional<LeafCheck.Reason> pair(String certificatePem, String privateKeyPem) {

@@ -4,7 +4,6 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
-import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.cluster.ApplicationTrust;
 import dev.shardwright.cluster.Realms.Realm;
 import dev.shardwright.cluster.users.AccessRule;
@@ -87,7 +86,7 @@ final class ClusterUsers implements AutoCloseable {
         this.secrets = new SecretLookup(around.objects());
         this.reports = new Reports(around.objects(), around.clock());
         this.connections =
-                new ConnectionCheck(around.objects(), cluster.getNamespace().orElseThrow(), new CertificateChecks());
+                new ConnectionCheck(around.objects(), cluster.getNamespace().orElseThrow());
     }
 
     /** Returns the time until the next round; empty if only an event can make one necessary. */

@@ -29,7 +29,7 @@ import java.util.Set;
  * The operator's own requests prove nothing about that: it connects to pods, and trusts exactly their certificate.
  */
 final class ConnectionCheck {
-    private final CertificateChecks checks;
+    private final CertificateChecks checks = new CertificateChecks();
     private final RecentList<Service> services;
     private final RecentList<NetworkPolicy> policies;
 
@@ -46,8 +46,7 @@ final class ConnectionCheck {
             String url, Optional<String> authorities, Optional<IssuedCertificate> client, Optional<Finding> obstacle) {}
 
     /** @param namespace that of the cluster */
-    ConnectionCheck(UserObjects objects, String namespace, CertificateChecks checks) {
-        this.checks = checks;
+    ConnectionCheck(UserObjects objects, String namespace) {
         this.services = new RecentList<>(() -> objects.readServices(namespace));
         this.policies = new RecentList<>(() -> objects.readNetworkPolicies(namespace));
     }
@@ -57,7 +56,8 @@ final class ConnectionCheck {
         Optional<CertificateInfo> certificate = presented(realm).flatMap(checks::info);
         Address address = new AddressRule(user, cluster, target.tls(), certificate, realm.podLabels(), ClusterDomain.current())
                 .address(() -> services.get(now));
-        Optional<String> authorities = target.tls() ? Optional.of(authorities(realm)) : Optional.empty();
+        Optional<String> authorities = 
+                target.tls() ? Optional.of(String.join("", ApplicationTrust.authorities(target))) : Optional.empty();
         // All clients share one certificate. With a PKI realm it can be a login, which no grant covers.
         boolean isGuest = !user.clusterNamespace().equals(user.getMetadata().getNamespace());
         boolean withholds = isGuest && target.clientCertificate().isPresent() && PkiRealm.isIn(cluster);
@@ -105,11 +105,6 @@ final class ConnectionCheck {
     /** The certificate that the nodes have, or will have when they have loaded it; empty without TLS. */
     private Optional<String> presented(Realm realm) {
         return realm.certificate().filter(pem -> realm.target().tls() && checks.info(pem).isPresent());
-    }
-
-    private String authorities(Realm realm) {
-        String trusted = String.join("", ApplicationTrust.authorities(realm.target()));
-        return presented(realm).map(chain -> checks.withRoot(chain, trusted)).orElse(trusted);
     }
 
     private Optional<Finding> whyNotVerified(ElasticCluster cluster, Realm realm, String trusted, Instant now) {

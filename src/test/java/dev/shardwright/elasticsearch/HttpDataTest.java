@@ -59,6 +59,22 @@ class HttpDataTest extends OneDataServerTest {
     }
 
     @Test
+    void theListOfUuidsReadsNoFileOfASnapshotAndCanBeEmpty() {
+        server.answers(200, "{\"snapshots\":[{\"uuid\":\"a\"}]}");
+        assertThat(acceptedValue(api.snapshotUuids("r"))).containsExactly("a");
+        assertThat(server.sent()).singleElement().asString().contains("verbose=false");
+        server.answers(200, "{}");
+        assertThat(acceptedValue(api.snapshotUuids("r"))).isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutPathsForRepositoriesIsLeftOut() {
+        server.answers(200, """
+                {"nodes":{"1":{"name":"data","settings":{"path":{"repo":["/a","/b"]}}},"2":{"name":"ingest"}}}""");
+        assertThat(api.repositoryPaths()).isEqualTo(Reply.answer(Map.of("data", List.of("/a", "/b"))));
+    }
+
+    @Test
     void aSnapshotWithoutIndicesExcludesAllIndices() {
         server.answers(200, "{\"accepted\":true}");
         NewSnapshot nothing = new NewSnapshot(List.of(), false, false, false, List.of(), Map.of());

@@ -4,11 +4,8 @@ import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
-import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.CompanyAuthority;
 import dev.shardwright.cluster.Fixtures;
-import dev.shardwright.cluster.Realms.Realm;
-import dev.shardwright.user.ConnectionCheck.Connection;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -17,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -157,20 +153,6 @@ class SecretConnectionTest {
         world.pass(Duration.ofSeconds(20));
 
         assertThat(world.state(APP, "Ready")).isEqualTo("True Available");
-    }
-
-    @Test
-    void publicRootIsAdded() {
-        certificate("es-http.data.svc");
-        world.authorities = List.of();
-        Realm realm =
-                new Realm("uid", world.target(), world.certificate, Set.of(), false, "", Map.of(), Optional.empty());
-
-        Connection connection = new ConnectionCheck(world.objects, "data", new CertificateChecks(ROOT.certificate()))
-                .of(UserWorld.user(APP, SPEC), world.objects.cluster.orElseThrow(), realm, NOW);
-
-        assertThat(connection.obstacle()).isEmpty();
-        assertThat(connection.authorities().orElseThrow()).contains(TEAM.certificate(), ROOT.certificate());
     }
 
     @Test

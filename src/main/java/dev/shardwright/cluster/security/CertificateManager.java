@@ -206,6 +206,9 @@ final class CertificateManager {
                 .ifPresent(trusted::add);
         Optional<String> pinned =
                 Optional.ofNullable(tls.secretName()).flatMap(own -> newHttp.flatMap(StoredCertificate::certificate));
+        // Kibana and applications get these and the pinned chain. OpenSSL accepts them only together with the root.
+        pinned.flatMap(chain -> checks.missingRoot(chain, String.join("\n", trusted) + "\n" + chain))
+                .ifPresent(trusted::add);
         return new Result(
                 secrets,
                 List.copyOf(trusted),

@@ -111,9 +111,12 @@ public record HttpCertificateCopy(
     private static String trusted(StoredCertificate certificate, CertificateChecks checks) {
         String chain = certificate.certificate().orElseThrow();
         String trusted = certificate.trust().orElse(chain);
-        return checks.server(chain, trusted).end() == ServerChain.End.TRUSTED_INTERMEDIATE
-                ? checks.withRoot(chain, trusted)
-                : trusted;
+        if (checks.server(chain, trusted).end() != ServerChain.End.TRUSTED_INTERMEDIATE) {
+            return trusted;
+        }
+        return checks.missingRoot(chain, trusted)
+                .map(root -> trusted.stripTrailing() + "\n" + root)
+                .orElse(trusted);
     }
 
     public Optional<String> message() {

@@ -172,6 +172,25 @@ class UnverifiableCertificateTest {
         assertThat(withIssuer.copy().orElseThrow().trust().orElseThrow()).endsWith(ROOT.certificate());
     }
 
+    /** They use OpenSSL, which accepts neither the certificate itself nor its issuer in place of the root. */
+    @Test
+    void kibanaAndApplicationsGetThePublicRoot() {
+        store.specify(OWN_CERTIFICATE);
+        store.user("mine", Map.of("tls.crt", VALID.get("tls.crt"), "tls.key", SERVER.pkcs8()));
+
+        CertificateManager.Result result = new CertificateManager(
+                        store.cluster,
+                        name -> Optional.empty(),
+                        name -> Optional.ofNullable(store.users.get(name)),
+                        name -> Optional.empty(),
+                        new CertificateChecks(ROOT.certificate()),
+                        NOW)
+                .reconcile(Optional.empty());
+
+        assertThat(result.warnings()).isEmpty();
+        assertThat(result.trusted()).contains(ROOT.certificate());
+    }
+
     @Test
     void chainInTheWrongOrderSaysWhatComesFirst() {
         supply(OWN_CERTIFICATE, VALID);
