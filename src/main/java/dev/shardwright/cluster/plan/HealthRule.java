@@ -55,8 +55,7 @@ final class HealthRule {
                 .toList();
         if (!waiting.isEmpty()) {
             return Optional.of("the cluster is yellow: waits for a replica of " + RemovalRules.describe(waiting)
-                    + " to be assigned" + explanation(s) + ". If only the restart can correct this, set"
-                    + " update.ignoreRules: [ClusterNotHealthy]");
+                    + " to be assigned" + wayOut(s));
         }
         // Health and shards were read one after the other, so both must say that no primary is missing.
         boolean red = s.facts()
@@ -85,6 +84,14 @@ final class HealthRule {
                 .map(copy -> ": no node has the role " + String.join(" or ", missingTiers(copy, s)) + ", which "
                         + copy.index() + " needs. Add it to the roles of a pool")
                 .orElseGet(() -> explanation(s));
+    }
+
+    /** While a node is away, its replicas are missing as expected, and another restart could stop their last copy. */
+    private static String wayOut(PlanContext s) {
+        boolean isAway = s.nodes().stream().anyMatch(node -> node.holdsShards() && !node.isUp());
+        return isAway
+                ? ""
+                : explanation(s) + ". If only the restart can correct this, set update.ignoreRules: [ClusterNotHealthy]";
     }
 
     private static String explanation(PlanContext s) {

@@ -64,6 +64,18 @@ class CauseFirstTest {
         assertThat(scene.node("es-data-1").message()).contains("ignoreRules: [ClusterNotHealthy]");
     }
 
+    /** Following this advice would stop both copies. */
+    @Test
+    void noRuleToIgnoreIsNamedWhileANodeIsAway() {
+        Scene three = Scene.running("all 3 master,data")
+                .changed()
+                .away("es-all-2")
+                .answers(a -> a.shards("logs/0: es-all-0 -"));
+        assertThat(three.node("es-all-1").message())
+                .contains("waits for a replica of logs[0]")
+                .doesNotContain("ignoreRules");
+    }
+
     @Test
     void primaryThatHasFailedNamesItsError() {
         Scene scene = scene().answers(a -> a.shards("logs/0: - -").health(Status.RED).explains(FAILED));
