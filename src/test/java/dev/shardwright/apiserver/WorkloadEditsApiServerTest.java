@@ -54,6 +54,24 @@ class WorkloadEditsApiServerTest extends OperatorTest {
                 .containsEntry(Labels.IGNORED_RESTART, "long ago"));
     }
 
+    @Test
+    void markOfAStatefulSetOfAnEarlierOperatorLeavesItsSpecAndHasNoEvent() {
+        create("es", SMALL);
+        patiently().until(() -> statefulSet("es-data") != null);
+        settle();
+        long generation = statefulSet("es-data").getMetadata().getGeneration();
+        edit(statefulSet("es-data"), live -> {
+            live.getMetadata().getAnnotations().remove(Labels.IGNORED_RESTART);
+            live.getMetadata().getAnnotations().put(Labels.APPLIED_HASH, "earlier");
+            return live;
+        });
+        patiently().until(() -> Labels.annotation(statefulSet("es-data"), Labels.IGNORED_RESTART)
+                .isPresent());
+        catchUp();
+        assertThat(statefulSet("es-data").getMetadata().getGeneration()).isEqualTo(generation);
+        assertThat(events()).isEmpty();
+    }
+
     private void change(Consumer<StatefulSetSpec> change) {
         edit(statefulSet("es-data"), live -> {
             change.accept(live.getSpec());

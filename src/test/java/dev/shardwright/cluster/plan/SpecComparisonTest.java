@@ -64,11 +64,10 @@ class SpecComparisonTest {
     @ParameterizedTest
     @ValueSource(strings = {"8.19.20", "8.19.22"})
     void otherVersionNamesTheImage(String running) {
-        ElasticCluster cluster = Fixtures.formedOf(Fixtures.clusterWith("image: r/es:1.4.2"), running);
         Scene scene = Scene.running("all 1 master,data")
                 .with("image: r/es:1.4.2")
                 .answers(answer -> answer.version("es-all-0", running));
-        cluster.setSpec(scene.wanted().getSpec());
+        ElasticCluster cluster = Fixtures.formedOf(scene.wanted(), running);
         Plan plan = Planner.plan(cluster, scene.observe(), Fixtures.NOW);
         assertThat(plan.mayAct()).isTrue();
         Problem problem = SpecComparison.of(cluster, plan).orElseThrow();
