@@ -84,16 +84,52 @@ class UsableSecretTest {
     }
 
     @Test
+    @DisplayName("an own authority without its root is reported by the cluster and the user, as is a closed port")
+    void ownAuthority(TestNamespaces namespaces, Operator operator, @TempDir Path folder) throws IOException {
+        operator.awaitReady();
+        home = namespaces.open("rootless");
+        Instant end = Instant.now().plus(Duration.ofDays(90));
+        CompanyAuthority root = CompanyAuthority.root("root", "RSA", end);
+        CompanyAuthority team = root.issues("team", "EC", end, Map.of());
+        supply(Map.of("tls.crt", team.certificate(), "tls.key", team.pkcs8()));
+        users = new Resources(home).apply("ElasticUser", "app", USER);
+        ClusterManifest manifest = ClusterManifest.load("single").put("/certificates", "{authoritySecretName: mine}");
+        Cluster cluster = home.apply(manifest);
+        StrictClients clients = new StrictClients(home, folder);
+
+        assertThat(awaitNotReady("app", "CertificateNotVerifiable")).contains("Secret mine", "add the root");
+        assertThat(cluster.await("CredentialsValid", "False", SOON).getMessage())
+                .contains("add the root");
+        assertThat(clients.thatConnect("app", SERVICE)).containsExactly("curl");
+
+        supply(team.secret(root));
+        awaitReady("app");
+        assertThat(clients.thatConnect("app", SERVICE)).isEqualTo(StrictClients.ALL);
+
+        home.apply("""
+                apiVersion: networking.k8s.io/v1
+                kind: NetworkPolicy
+                metadata: {name: only-others}
+                spec:
+                  podSelector: {}
+                  ingress:
+                  - from:
+                    - namespaceSelector:
+                        matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [%s]}]
+                """.formatted(home.name()));
+        home.apply(manifest.put("/networkPolicy", "{disabled: true}"));
+        assertThat(awaitNotReady("app", "BlockedByNetworkPolicy")).contains("only-others");
+    }
+
+    @Test
     @DisplayName("a role that the license disables counts as missing, from the API and from spec.auth")
     void endOfATrial(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         home = namespaces.open("license");
         String role = "{\"indices\": [{\"names\": [\"orders\"], \"privileges\": [\"read\"],"
                 + " \"field_security\": {\"grant\": [\"n\"]}}]}";
-        home.apply("{apiVersion: v1, kind: Secret, metadata: {name: roles}, stringData: {roles.yml: 'of-file: %s'}}"
-                .formatted(role)
-                .transform("---\n"::concat));
-        Cluster cluster = home.apply(ClusterManifest.load("single").put("/auth", "{roles: [{secretName: roles}]}"))
+        supply(Map.of("roles.yml", "of-file: " + role));
+        Cluster cluster = home.apply(ClusterManifest.load("single").put("/auth", "{roles: [{secretName: mine}]}"))
                 .awaitGreen();
         cluster.elastic().send("POST", "/_license/start_trial?acknowledge=true", "");
         cluster.elastic().send("PUT", "/_security/role/of-api", role);
