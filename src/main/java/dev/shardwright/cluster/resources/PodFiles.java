@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The files that the operator adds to the pods of a pool. They are annotations of the pod template, and a volume of the
@@ -82,12 +83,12 @@ public final class PodFiles {
 
     /** Whether this annotation of a pod has the heap or the settings, which the message about a failed start names. */
     public static boolean explainsFailures(String annotation) {
-        return annotation.equals(Labels.FILE + HEAP) || annotation.equals(Labels.FILE + SETTINGS);
+        return Stream.of(HEAP, SETTINGS).anyMatch(name -> annotation.equals(Labels.FILE + name));
     }
 
     /** The heap of a pod, such as 512Mi; empty if it does not contain the files. */
     public static Optional<String> heap(Pod pod) {
-        return Labels.annotation(pod, Labels.FILE + HEAP).stream()
+        return file(pod, HEAP).stream()
                 .flatMap(options -> LARGEST_HEAP.matcher(options).results())
                 .map(found -> found.group(1) + "Mi")
                 .findFirst();
@@ -95,10 +96,14 @@ public final class PodFiles {
 
     /** The names of the settings for indices in the elasticsearch.yml of a pod. */
     public static List<String> indexSettings(Pod pod) {
-        return Labels.annotation(pod, Labels.FILE + SETTINGS).stream()
+        return file(pod, SETTINGS).stream()
                 .flatMap(yml -> INDEX_SETTING.matcher(yml).results())
                 .map(found -> found.group(1))
                 .toList();
+    }
+
+    private static Optional<String> file(Pod pod, String name) {
+        return Labels.annotation(pod, Labels.FILE + name);
     }
 
     /** The cluster.name of the nodes from a template; empty if it does not contain the files. */
