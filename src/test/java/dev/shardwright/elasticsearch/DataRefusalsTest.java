@@ -99,7 +99,7 @@ class DataRefusalsTest extends OneDataServerTest {
                 .allSatisfy(text -> assertThat(text)
                         .hasSizeLessThanOrEqualTo(1000)
                         .doesNotContainPattern("\\p{Cntrl}")
-                        .endsWith("x…"));
+                        .contains("x … x"));
         assertThat(error.causes().getFirst()).startsWith("c0: a b");
         assertThat(error.nodes().getFirst().nodeName()).isEmpty();
     }
