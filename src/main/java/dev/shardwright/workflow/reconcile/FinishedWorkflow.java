@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /**
  * The remaining work for a finished resource: its status follows the generation, and it gets what an earlier version of the
- * operator did not write. The result never changes.
+ * operator did not write. This does not change its result.
  *
  * @param <R> the resource
  * @param <S> its status
