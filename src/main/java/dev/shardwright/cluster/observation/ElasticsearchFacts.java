@@ -278,6 +278,8 @@ public record ElasticsearchFacts(
         boolean sameKnown = (known.isPresent() && other.known.isPresent())
                 ? known.get().meansTheSameAs(other.known.get())
                 : (known.isEmpty() && other.known.isEmpty());
-        return sameFailure && sameKnown && stepFailure.map(StepFailure::refusal).equals(other.stepFailure.map(StepFailure::refusal));
+        boolean sameStepFailure = stepFailure.isPresent() == other.stepFailure.isPresent()
+                && stepFailure.flatMap(StepFailure::refusal).equals(other.stepFailure.flatMap(StepFailure::refusal));
+        return sameFailure && sameKnown && sameStepFailure;
     }
 }

@@ -65,7 +65,6 @@ final class SnapshotJson {
         }
     }
 
-    /** Failures here mean that the repository could not be read completely. */
     /** With filter_path, an empty list is left out. */
     record Listed(Optional<List<Entry>> snapshots) {
         record Entry(String uuid) {}
@@ -75,8 +74,8 @@ final class SnapshotJson {
         }
     }
 
-    record Nodes(Map<String, Node> nodes) {
-        record Node(String name, Optional<Settings> settings) {}
+    record Nodes(Map<String, NodeInfo> nodes) {
+        record NodeInfo(String name, Optional<Settings> settings) {}
 
         record Settings(Paths path) {}
 
@@ -84,7 +83,7 @@ final class SnapshotJson {
 
         Map<String, List<String>> repositoryPaths() {
             Map<String, List<String>> paths = new HashMap<>();
-            for (Node node : nodes.values()) {
+            for (NodeInfo node : nodes.values()) {
                 node.settings()
                         .ifPresent(settings -> paths.put(node.name(), settings.path().repo()));
             }
@@ -92,6 +91,7 @@ final class SnapshotJson {
         }
     }
 
+    /** Failures here mean that the repository could not be read completely. */
     record Snapshots(List<Snapshot> snapshots, Optional<JsonNode> failures) {
         List<SnapshotInfo> list() {
             require(failures.isEmpty(), "the repository could not be read in full");

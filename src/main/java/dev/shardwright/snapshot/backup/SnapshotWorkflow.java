@@ -46,7 +46,6 @@ import java.util.TreeMap;
  */
 final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
     private static final Duration PAUSE = Duration.ofSeconds(10);
-    private static final Duration POLL = Duration.ofSeconds(1);
     private final WorkflowRun<Snapshot, SnapshotStatus> run;
     private final SnapshotReferences references;
     private final TargetCluster cluster;

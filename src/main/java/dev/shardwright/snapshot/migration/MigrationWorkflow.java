@@ -50,7 +50,6 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     /** After so many indices, the status is written again. This fails if the user has requested a roll-back. */
     private static final int BATCH = 100;
 
-    private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(10);
     /** Each check of the target reads all templates of both clusters. */
     private static final Duration PAUSE_FOR_TARGET = Duration.ofSeconds(30);
