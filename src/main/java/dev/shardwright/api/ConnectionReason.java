@@ -25,7 +25,8 @@ public enum ConnectionReason implements ExplainedReason {
             AtOnce,
             "the Secret in external.credentialsSecretName does not [name the address](security.md#passwords-of-external-clusters) in external.url, or the operator created it",
             "if the address is right, add it to the Secret: the message has the command. A Secret without AWS keys needs [a permission](security.md#the-aws-identity-of-the-operator) of the operator's administrator"),
-    Unreachable(Later, "the cluster does not answer", "see the ElasticCluster, or check `external.url` and the network"),
+    Unreachable(
+            Later, "the cluster does not answer", "see the ElasticCluster, or check `external.url` and the network"),
     CertificateNotTrusted(
             Later,
             "the operator does not trust the certificate of the cluster",

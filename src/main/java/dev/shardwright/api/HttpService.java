@@ -63,9 +63,10 @@ public record HttpService(
 
         @Min(1)
         @Max(65535)
-        @JsonPropertyDescription("Only for the types NodePort and LoadBalancer: the port on each Kubernetes node. It must"
-                + " be free, and in the range of the Kubernetes cluster, usually 30000 to 32767. Default: the port that"
-                + " the Service has, or one that Kubernetes selects.")
+        @JsonPropertyDescription(
+                "Only for the types NodePort and LoadBalancer: the port on each Kubernetes node. It must"
+                        + " be free, and in the range of the Kubernetes cluster, usually 30000 to 32767. Default: the port that"
+                        + " the Service has, or one that Kubernetes selects.")
         Integer nodePort,
 
         @JsonPropertyDescription("Only for the types NodePort and LoadBalancer. Local: a Kubernetes node sends requests"

@@ -79,7 +79,11 @@ public record CertificateInfo(
 
     private List<String> hostNames() {
         return dnsNames.isEmpty()
-                ? COMMON_NAME.matcher(subject).results().map(name -> name.group(1)).toList()
+                ? COMMON_NAME
+                        .matcher(subject)
+                        .results()
+                        .map(name -> name.group(1))
+                        .toList()
                 : dnsNames;
     }
 

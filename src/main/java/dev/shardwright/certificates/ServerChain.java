@@ -87,7 +87,8 @@ public record ServerChain(List<X509Certificate> path, End end, Optional<String> 
 
     private static Optional<X509Certificate> issuer(List<X509Certificate> path, List<X509Certificate> candidates) {
         return candidates.stream()
-                .filter(candidate -> !path.contains(candidate) && CertificateAuthority.signed(candidate, path.getLast()))
+                .filter(candidate ->
+                        !path.contains(candidate) && CertificateAuthority.signed(candidate, path.getLast()))
                 .max(Comparator.comparing(ServerChain::isRoot).thenComparing(X509Certificate::getNotAfter));
     }
 

@@ -97,7 +97,9 @@ final class RoleWatch {
         boolean all = !now.isBefore(allDue);
         List<Role> due = all
                 ? checks.roles()
-                : checks.roles().stream().filter(role -> last.fails(role) || (last.state(role).isPresent() && needsLicense(role))).toList();
+                : checks.roles().stream()
+                        .filter(role -> last.fails(role) || (last.state(role).isPresent() && needsLicense(role)))
+                        .toList();
         if (due.isEmpty()) {
             return Duration.between(now, allDue);
         }

@@ -72,7 +72,8 @@ public final class ClusterLink implements AutoCloseable {
         return cluster.clusterRef() == null
                 ? Optional.empty()
                 : directory.find(
-                        resource.getMetadata().getNamespace(), cluster.clusterRef().name());
+                        resource.getMetadata().getNamespace(),
+                        cluster.clusterRef().name());
     }
 
     /**

@@ -35,7 +35,8 @@ public final class ErrorText {
         List<NodeError> nodes = nodes(why);
         if (!nodes.isEmpty()) {
             return why.type() + ": "
-                    + steady("node " + name(nodes.getFirst()) + ": " + nodes.getFirst().text());
+                    + steady("node " + name(nodes.getFirst()) + ": "
+                            + nodes.getFirst().text());
         }
         String text = why.type() + ": " + steady(why.reason());
         // The causes of a verification are those of single nodes, in an order that changes.

@@ -19,7 +19,10 @@ final class LinkRule {
      * @param isStarting whether the operator has started so recently that it may not have reconciled all clusters
      */
     static LinkState of(
-            ResourceID id, Optional<ElasticCluster> resource, Optional<ClusterDirectory.Entry> entry, boolean isStarting) {
+            ResourceID id,
+            Optional<ElasticCluster> resource,
+            Optional<ClusterDirectory.Entry> entry,
+            boolean isStarting) {
         String name = "ElasticCluster " + id.getName();
         if (resource.isEmpty()) {
             return new LinkState.Unusable(
@@ -35,7 +38,9 @@ final class LinkRule {
                 return notFormed(name);
             }
             return new LinkState.Usable(new ClusterEndpoint(
-                    cluster.getMetadata().getNamespace() + "/" + id.getName(), entry.get().target(), PausedLogins.message(cluster)));
+                    cluster.getMetadata().getNamespace() + "/" + id.getName(),
+                    entry.get().target(),
+                    PausedLogins.message(cluster)));
         }
         boolean hasFormed = cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null;
         if (hasFormed && isStarting) {
@@ -54,7 +59,8 @@ final class LinkRule {
 
     private static LinkState hibernated(String name) {
         return new LinkState.Unusable(
-                ConnectionReason.ClusterHibernated, name + " is hibernated. This resource continues when its nodes run again");
+                ConnectionReason.ClusterHibernated,
+                name + " is hibernated. This resource continues when its nodes run again");
     }
 
     private static LinkState notFormed(String name) {

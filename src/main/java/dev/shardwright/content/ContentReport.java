@@ -46,11 +46,7 @@ record ContentReport(ClusterContent resource, Instant now) {
 
     /** The changes of the plan are about to be made. */
     ClusterContentStatus applying(Declared declared, ContentPlan plan) {
-        return with(
-                recorded(declared, plan),
-                "False",
-                ContentReason.Applying,
-                "applying " + changed(plan.changes()));
+        return with(recorded(declared, plan), "False", ContentReason.Applying, "applying " + changed(plan.changes()));
     }
 
     /** A dry run claims nothing, so the status keeps its settings and indices. */
@@ -96,10 +92,7 @@ record ContentReport(ClusterContent resource, Instant now) {
                 ? ""
                 : ". See status.problems for " + names(others.stream().map(Finding::id));
         return with(
-                status,
-                "False",
-                plan.problems().getFirst().reason(),
-                first.object() + ": " + first.message() + more);
+                status, "False", plan.problems().getFirst().reason(), first.object() + ": " + first.message() + more);
     }
 
     /** The objects of these changes, for a message. */

@@ -67,8 +67,9 @@ final class ServiceFields {
         int number = entry.get("port").integer().orElse(0);
         if (entry.get("nodePort").exists() && !isAllocated(entry)) {
             entry.get("nodePort")
-                    .refuse("two Services cannot have the same port. When the old Service is deleted, set nodePort in the"
-                            + " field service of the new resource");
+                    .refuse(
+                            "two Services cannot have the same port. When the old Service is deleted, set nodePort in the"
+                                    + " field service of the new resource");
         }
         // The headless Service of the operator has the transport port, but only inside Kubernetes.
         if (number == port || (number == Names.TRANSPORT_PORT && type.equals("ClusterIP"))) {

@@ -90,13 +90,15 @@ final class ClusterPoll {
 
     private static Reply<State> ask(Query query, Optional<State> before) {
         try (HttpElasticsearch cluster = new HttpElasticsearch(query.target())) {
-            return cluster.health().then(health -> cluster.versions().then(nodes -> state(query, health, nodes, before)));
+            return cluster.health()
+                    .then(health -> cluster.versions().then(nodes -> state(query, health, nodes, before)));
         } catch (RuntimeException e) { // for example, ca.crt has no certificate
             return Reply.failure(FailureKind.UNEXPECTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Reply<State> state(Query query, ClusterHealth health, List<NodeVersion> nodes, Optional<State> before) {
+    private static Reply<State> state(
+            Query query, ClusterHealth health, List<NodeVersion> nodes, Optional<State> before) {
         List<ElasticVersion> versions = nodes.stream()
                 .flatMap(node -> ElasticVersion.parse(node.version()).stream())
                 .toList();

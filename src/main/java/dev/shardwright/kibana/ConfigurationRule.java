@@ -71,7 +71,8 @@ final class ConfigurationRule {
         List<Finding> obstacles = Stream.concat(obstacles(), http.finding().filter(any -> !hasCertificate).stream())
                 .toList();
         List<Finding> findings = Stream.of(
-                        held.stream(), http.finding().filter(any -> hasCertificate).stream(),
+                        held.stream(),
+                        http.finding().filter(any -> hasCertificate).stream(),
                         obstacles.stream(),
                         cluster.problemOfImage(view).stream())
                 .flatMap(Function.identity())
@@ -110,10 +111,11 @@ final class ConfigurationRule {
             return Optional.empty();
         }
         Optional<String> paused = cluster.access().link().asOptional().flatMap(ClusterEndpoint::paused);
-        return Optional.of(new Finding(
-                KibanaReason.WaitingForCluster,
-                paused.orElse(
-                        "the nodes of the cluster do not know the user of Kibana yet: they load it within about two minutes")));
+        return Optional.of(
+                new Finding(
+                        KibanaReason.WaitingForCluster,
+                        paused.orElse(
+                                "the nodes of the cluster do not know the user of Kibana yet: they load it within about two minutes")));
     }
 
     private Optional<Finding> problemOfSettings(String field, Collection<String> names) {

@@ -50,9 +50,7 @@ record KibanaCluster(LinkState link, Optional<Login> login, Optional<Finding> pr
     private static KibanaCluster external(LinkState link, Authentication authentication) {
         if (!(authentication instanceof Authentication.Basic(String user, String password))) {
             return refused(
-                    link,
-                    KibanaReason.SecretMissing,
-                    CREDENTIALS + "Kibana needs a Secret with username and password");
+                    link, KibanaReason.SecretMissing, CREDENTIALS + "Kibana needs a Secret with username and password");
         }
         return user.equals("elastic")
                 ? refused(

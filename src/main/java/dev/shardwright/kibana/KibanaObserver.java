@@ -29,20 +29,14 @@ final class KibanaObserver {
     private final NamedSecrets secrets;
     private final ClusterLink link;
     private final ClusterPoll poll;
-    
 
     KibanaObserver(
-            KubernetesClient client,
-            KibanaCaches caches,
-            NamedSecrets secrets,
-            ClusterLink link,
-            ClusterPoll poll) {
+            KubernetesClient client, KibanaCaches caches, NamedSecrets secrets, ClusterLink link, ClusterPoll poll) {
         this.client = client;
         this.caches = caches;
         this.secrets = secrets;
         this.link = link;
         this.poll = poll;
-        
     }
 
     KibanaObservation observe(Kibana kibana, Instant now) {

@@ -66,7 +66,7 @@ record KibanaView(
         names.add(keysSecret(kibana));
         spec.secureSettings().stream().map(SecureSettingsRef::secretName).forEach(names::add);
         Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
-        
+
         return names;
     }
 
@@ -126,7 +126,9 @@ record KibanaView(
     /** The revision that all pods run, if the tag of their image does not show its version. */
     Optional<String> unverifiedRevision() {
         if (spec().replicas() == 0
-                || ownImage(Optional.empty()).filter(image -> image.version().isEmpty()).isEmpty()) {
+                || ownImage(Optional.empty())
+                        .filter(image -> image.version().isEmpty())
+                        .isEmpty()) {
             return Optional.empty();
         }
         return deployed.map(Rendering::revision).filter(revision -> rollout.isComplete(revision, spec().replicas()));

@@ -19,11 +19,7 @@ import java.util.Optional;
  * @param answer empty if the cluster cannot be asked, or has not answered yet
  * @param goal the version in the spec of the cluster. It is read only while Kibana is to be newer than the nodes
  */
-record ObservedCluster(
-        KibanaCluster access,
-        
-        Optional<Reply<ClusterPoll.State>> answer,
-        Optional<ElasticVersion> goal) {
+record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> answer, Optional<ElasticVersion> goal) {
 
     /** Whether the operator has just started, and has not seen the cluster yet. */
     boolean mayExist() {
@@ -63,7 +59,8 @@ record ObservedCluster(
 
     /** Only for a cluster that {@linkplain #isKnown is known}. */
     VersionRule versionRule(KibanaView view) {
-        Optional<ElasticVersion> ofCluster = facts().map(known -> known.versions().first());
+        Optional<ElasticVersion> ofCluster =
+                facts().map(known -> known.versions().first());
         Optional<OwnImage> image = view.ownImage(ofCluster);
         VersionRule rule = VersionRule.decide(
                 new VersionRule.Wanted(view.wantedVersion(ofCluster), image.isPresent()),
@@ -72,13 +69,16 @@ record ObservedCluster(
                 savedObjects(),
                 goal);
         VersionRule result = new VersionRule(rule.version(), rule.finding().map(this::withProgress));
-        return image.map(own -> own.check(result, ElasticVersion.parse(view.spec().version()), view.running()))
+        return image.map(own ->
+                        own.check(result, ElasticVersion.parse(view.spec().version()), view.running()))
                 .orElse(result);
     }
 
     /** Whether pods run an earlier version than the one for which they were created. */
     Optional<Finding> problemOfImage(KibanaView view) {
-        if (view.unverifiedRevision().isEmpty() || view.running().isEmpty() || savedObjects().isEmpty()) {
+        if (view.unverifiedRevision().isEmpty()
+                || view.running().isEmpty()
+                || savedObjects().isEmpty()) {
             return Optional.empty();
         }
         return OwnImage.earlierThan(view.running().get(), savedObjects().get());

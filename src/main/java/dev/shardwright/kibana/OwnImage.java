@@ -49,7 +49,8 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
             if (before.get().has(running.get().toString())) {
                 return image.version();
             }
-            if (before.get().version().isEmpty() && before.get().hasOwnNumber(running.get().toString())) {
+            if (before.get().version().isEmpty()
+                    && before.get().hasOwnNumber(running.get().toString())) {
                 return Optional.empty();
             }
         }
@@ -73,7 +74,8 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
                 .filter(shown -> shown.compareTo(running) < 0)
                 .map(shown -> new Finding(
                         KibanaReason.InvalidSpec,
-                        "the image of the pods has Kibana " + shown + ", as the saved objects show, but Kibana is to run "
+                        "the image of the pods has Kibana " + shown
+                                + ", as the saved objects show, but Kibana is to run "
                                 + running + ". Use an image of " + running + ". To stay with " + shown
                                 + ", set spec.version to it, and spec.replicas to 0 until status.version has changed"));
     }
@@ -91,13 +93,15 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
         if (asked.isPresent() ? !asked.equals(version) : impliedVersion(running).isEmpty()) {
             String message = asked.isPresent()
                     ? found + ", but spec.version is " + asked.get() + ". Change both to the same version"
-                    : found + ", but Kibana was set up for " + running.orElseThrow() + ". Use an image of that version or"
-                            + " a later one";
+                    : found + ", but Kibana was set up for " + running.orElseThrow()
+                            + ". Use an image of that version or" + " a later one";
             return new VersionRule(
                     running,
-                    Optional.of(new Finding(
-                            KibanaReason.InvalidSpec,
-                            message + ". If the tag is not the version of Kibana, name the image by its digest alone")));
+                    Optional.of(
+                            new Finding(
+                                    KibanaReason.InvalidSpec,
+                                    message
+                                            + ". If the tag is not the version of Kibana, name the image by its digest alone")));
         }
         return new VersionRule(
                 rule.version(),

@@ -31,7 +31,8 @@ record EachIndex<T>(List<T> answers, Map<String, String> failures) {
         try {
             answers.addAll(request.apply(indices));
         } catch (WaitingException e) {
-            boolean answered = e.reason() == ConnectionReason.Refused || e.reason() == ConnectionReason.UnexpectedAnswer;
+            boolean answered =
+                    e.reason() == ConnectionReason.Refused || e.reason() == ConnectionReason.UnexpectedAnswer;
             if (!answered || failures.size() == MOST_FAILURES) {
                 throw e;
             }

@@ -165,7 +165,8 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .current(current)
                 .next(next)
                 .kept(kept)
-                .conditions(StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message))))
+                .conditions(StalledRule.with(
+                        resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message))))
                 .build();
     }
 

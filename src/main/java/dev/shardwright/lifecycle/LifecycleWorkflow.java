@@ -88,7 +88,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     @Override
     public void run() {
-        
+
         IndexLifecycleSpec spec = run.resource().getSpec();
         ParsedSpec parsed = ParsedSpec.of(spec);
         if (isDeletionPending()) {

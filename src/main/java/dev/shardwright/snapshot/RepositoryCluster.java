@@ -14,7 +14,7 @@ public final class RepositoryCluster {
     public static LinkState of(ClusterLink link, HasMetadata resource, Optional<SnapshotRepository> repository) {
         return repository
                 .map(found -> link.state(resource, found.getSpec()))
-                .orElseGet(() ->
-                        new LinkState.Unusable(SnapshotReason.RepositoryMissing, "its SnapshotRepository does not exist"));
+                .orElseGet(() -> new LinkState.Unusable(
+                        SnapshotReason.RepositoryMissing, "its SnapshotRepository does not exist"));
     }
 }

@@ -53,8 +53,8 @@ record AddressRule(
                         .flatMap(this::coveredUrls)
                         .findFirst())
                 .map(url -> new Address(url, Optional.empty()))
-                .orElseGet(
-                        () -> new Address(url(own.getFirst(), Names.HTTP_PORT), Optional.of(notCovered(own.getFirst()))));
+                .orElseGet(() ->
+                        new Address(url(own.getFirst(), Names.HTTP_PORT), Optional.of(notCovered(own.getFirst()))));
     }
 
     private Optional<String> problem(String given) {
@@ -98,8 +98,9 @@ record AddressRule(
     }
 
     private static boolean leadsToHttp(ServicePort port) {
-        Object target =
-                port.getTargetPort() == null ? port.getPort() : port.getTargetPort().getValue();
+        Object target = port.getTargetPort() == null
+                ? port.getPort()
+                : port.getTargetPort().getValue();
         return target.equals(Names.HTTP_PORT) || target.equals("http");
     }
 
@@ -126,7 +127,8 @@ record AddressRule(
     private String notCovered(String host) {
         List<String> names = certificate.orElseThrow().hosts();
         String secret = cluster.getSpec().http().tls().secretName();
-        return "The certificate of the cluster does not cover " + host + ", the host in url, so clients refuse it. It has "
+        return "The certificate of the cluster does not cover " + host
+                + ", the host in url, so clients refuse it. It has "
                 + (names.isEmpty() ? "no host name" : ShortList.of(names))
                 + ". Set spec.url to an address of the cluster with a name of the certificate, or add " + host
                 + (secret == null

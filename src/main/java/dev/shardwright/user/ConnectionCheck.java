@@ -54,9 +54,10 @@ final class ConnectionCheck {
     Connection of(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
         Target target = realm.target();
         Optional<CertificateInfo> certificate = presented(realm).flatMap(checks::info);
-        Address address = new AddressRule(user, cluster, target.tls(), certificate, realm.podLabels(), ClusterDomain.current())
+        Address address = new AddressRule(
+                        user, cluster, target.tls(), certificate, realm.podLabels(), ClusterDomain.current())
                 .address(() -> services.get(now));
-        Optional<String> authorities = 
+        Optional<String> authorities =
                 target.tls() ? Optional.of(String.join("", ApplicationTrust.authorities(target))) : Optional.empty();
         // All clients share one certificate. With a PKI realm it can be a login, which no grant covers.
         boolean isGuest = !user.clusterNamespace().equals(user.getMetadata().getNamespace());
@@ -96,7 +97,9 @@ final class ConnectionCheck {
     }
 
     private boolean fits(Connection connection, String chain, Instant now) {
-        return checks.info(chain).orElseThrow().covers(BaseUrl.of(connection.url()).host())
+        return checks.info(chain)
+                        .orElseThrow()
+                        .covers(BaseUrl.of(connection.url()).host())
                 && checks.server(chain, connection.authorities().orElseThrow())
                         .flaw(now)
                         .isEmpty();
@@ -104,7 +107,8 @@ final class ConnectionCheck {
 
     /** The certificate that the nodes have, or will have when they have loaded it; empty without TLS. */
     private Optional<String> presented(Realm realm) {
-        return realm.certificate().filter(pem -> realm.target().tls() && checks.info(pem).isPresent());
+        return realm.certificate()
+                .filter(pem -> realm.target().tls() && checks.info(pem).isPresent());
     }
 
     private Optional<Finding> whyNotVerified(ElasticCluster cluster, Realm realm, String trusted, Instant now) {

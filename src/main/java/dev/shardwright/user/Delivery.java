@@ -206,7 +206,8 @@ final class Delivery {
         if (now.isBefore(account.changed().plus(UNTIL_STALLED))) {
             return Finding.waiting(
                     UserReason.WaitingForNodes,
-                    paused.orElse("Not every node has loaded the login and its roles yet. This takes up to two minutes"));
+                    paused.orElse(
+                            "Not every node has loaded the login and its roles yet. This takes up to two minutes"));
         }
         return Finding.stalled(
                 UserReason.NotAccepted,
@@ -227,10 +228,7 @@ final class Delivery {
                         && user.getStatus().missingRoles().stream().anyMatch(missing::contains));
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Finding(
-                        UserReason.RoleMissing,
-                        missingRoles(missing),
-                        stalled));
+                : Optional.of(new Finding(UserReason.RoleMissing, missingRoles(missing), stalled));
     }
 
     private String missingRoles(List<String> missing) {

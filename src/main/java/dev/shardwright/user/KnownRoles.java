@@ -51,7 +51,8 @@ record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Opt
         Map<String, InFile> file = inFile.orElse(Map.of());
         return Digest.shortOf(roles.stream()
                 .sorted()
-                .map(role -> role + ":" + (file.containsKey(role) ? file.get(role).digest() : ""))
+                .map(role ->
+                        role + ":" + (file.containsKey(role) ? file.get(role).digest() : ""))
                 .toList());
     }
 

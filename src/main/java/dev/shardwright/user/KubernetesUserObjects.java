@@ -55,7 +55,8 @@ final class KubernetesUserObjects implements UserObjects {
     private record Written(Set<String> replacedVersions, ElasticUser user) {}
 
     /** Creates the caches; the framework starts them. */
-    KubernetesUserObjects(KubernetesClient client, InstantSource clock, ClusterLink link, EventSourceContext<ElasticUser> context) {
+    KubernetesUserObjects(
+            KubernetesClient client, InstantSource clock, ClusterLink link, EventSourceContext<ElasticUser> context) {
         this.client = client;
         this.clock = clock;
         this.link = link;
@@ -138,7 +139,10 @@ final class KubernetesUserObjects implements UserObjects {
 
     @Override
     public List<NetworkPolicy> readNetworkPolicies(String namespace) {
-        return client.resources(NetworkPolicy.class).inNamespace(namespace).list().getItems();
+        return client.resources(NetworkPolicy.class)
+                .inNamespace(namespace)
+                .list()
+                .getItems();
     }
 
     @Override

@@ -56,7 +56,8 @@ record NetworkRule(String clusterNamespace, String userNamespace) {
         if (peer.getNamespaceSelector() == null) {
             return userNamespace.equals(clusterNamespace);
         }
-        return selects(peer.getNamespaceSelector(), Map.of(NAME_OF_NAMESPACE, userNamespace), NAME_OF_NAMESPACE::equals);
+        return selects(
+                peer.getNamespaceSelector(), Map.of(NAME_OF_NAMESPACE, userNamespace), NAME_OF_NAMESPACE::equals);
     }
 
     private static boolean hasHttp(NetworkPolicyPort port) {

@@ -54,7 +54,8 @@ final class NodeLogins {
     /** Whether every node that answers has the certificate with this serial number. Each is asked once in a round. */
     boolean haveCertificate(SecurityApi api, String serial) {
         return nodes.stream().filter(node -> !silent.containsKey(node)).allMatch(node -> certificates
-                .computeIfAbsent(node, first -> api.certificates(node).asOptional().orElse(Set.of()))
+                .computeIfAbsent(
+                        node, first -> api.certificates(node).asOptional().orElse(Set.of()))
                 .contains(serial));
     }
 

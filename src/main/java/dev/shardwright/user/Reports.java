@@ -52,7 +52,7 @@ final class Reports {
     }
 
     void begin(List<ElasticUser> users) {
-        
+
         failures.keySet().retainAll(users.stream().map(Reports::version).collect(Collectors.toSet()));
     }
 
@@ -101,7 +101,7 @@ final class Reports {
         try {
             objects.report(user, status);
         } catch (KubernetesClientException e) {
-            
+
             if (!ApiErrors.isOutdated(e)) {
                 LOG.warn(
                         "status of ElasticUser {} could not be written: {}",

@@ -108,7 +108,8 @@ final class RoleCatalog {
             return Optional.of(YAML.readTree(yaml)).filter(JsonNode::isObject).map(roles -> roles.properties().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey,
-                            role -> new InFile(RoleDigest.of(role.getValue()), RoleChecks.restricts(role.getValue())))));
+                            role -> new InFile(
+                                    RoleDigest.of(role.getValue()), RoleChecks.restricts(role.getValue())))));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }

@@ -33,8 +33,7 @@ final class ArgoCdConfig {
                     app.kubernetes.io/part-of: argocd
                 data:
                 """);
-        text.append(KEY.formatted("health", kinds.getFirst(), "&health |"))
-                .append(indented(health, 4));
+        text.append(KEY.formatted("health", kinds.getFirst(), "&health |")).append(indented(health, 4));
         kinds.stream().skip(1).forEach(kind -> text.append(KEY.formatted("health", kind, "*health")));
         kinds.stream().filter(kind -> Files.exists(SCRIPTS.resolve(kind))).forEach(kind -> text.append(
                         KEY.formatted("actions", kind, "|"))

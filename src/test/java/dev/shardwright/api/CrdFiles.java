@@ -84,9 +84,11 @@ final class CrdFiles {
         files.put(PluginAdvice.FILE, PluginAdvice.table());
         files.put(
                 ArgoCdConfig.FILE,
-                ArgoCdConfig.yaml(files.get(ReasonLists.HEALTH), crds.stream()
-                        .map(crd -> crd.at("/spec/names/kind").asText())
-                        .toList()));
+                ArgoCdConfig.yaml(
+                        files.get(ReasonLists.HEALTH),
+                        crds.stream()
+                                .map(crd -> crd.at("/spec/names/kind").asText())
+                                .toList()));
         return files;
     }
 

@@ -94,9 +94,8 @@ final class ReasonLists {
 
     private static List<String> requestedOfRepository() {
         return Stream.concat(
-                        Stream.of(SnapshotReason.values())
-                                .filter(reason ->
-                                        reason.text(SnapshotReason.Of.Repository).isPresent()),
+                        Stream.of(SnapshotReason.values()).filter(reason -> reason.text(SnapshotReason.Of.Repository)
+                                .isPresent()),
                         Stream.of(ConnectionReason.values()))
                 .map(Enum::name)
                 .filter(name -> ofRepository(name) == Urgency.Requested)

@@ -109,7 +109,12 @@ final class ReasonTables {
                         .flatMap(reason -> reason.text(condition).stream()
                                 .map(text -> Map.entry(
                                         text.status(),
-                                        row(text.status(), reason, stalled(reason, text), text.meaning(), text.help()))))
+                                        row(
+                                                text.status(),
+                                                reason,
+                                                stalled(reason, text),
+                                                text.meaning(),
+                                                text.help()))))
                         .sorted(Comparator.comparing(row -> STATUSES.indexOf(row.getKey())))
                         .map(Map.Entry::getValue)
                         .collect(Collectors.joining());

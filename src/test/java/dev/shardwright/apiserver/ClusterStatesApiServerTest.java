@@ -39,7 +39,8 @@ class ClusterStatesApiServerTest extends OperatorTest {
     /** The spec of each kind. The placeholder is for the fields that name the cluster. */
     private static final Map<String, String> SPECS = Map.of(
             "SnapshotRepository", "{%s, s3: {bucket: backups}}",
-            "SnapshotSchedule", "{schedule: '0 0 29 2 *', template: {spec: {repositoryRef: {name: snapshotrepository}}}}",
+            "SnapshotSchedule",
+                    "{schedule: '0 0 29 2 *', template: {spec: {repositoryRef: {name: snapshotrepository}}}}",
             "Snapshot", "{repositoryRef: {name: snapshotrepository}}",
             "Restore", "{repositoryRef: {name: snapshotrepository}, snapshot: old, verification: None}",
             "Migration", "{source: {%s}, target: {external: {url: 'TARGET'}}, repository: {s3: {bucket: move}}}",
@@ -176,10 +177,9 @@ class ClusterStatesApiServerTest extends OperatorTest {
         settle();
         stop();
         keepClaim(template.getMetadata().getName() + "-es-all-0", labels);
-        client.resource(live("es"))
-                .subresource("status")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), """
-                        {"status": {"clusterUUID": "%s", "bootstrap": {"state": "Complete"}}}""".formatted(UUID_OF_CLUSTER));
+        client.resource(live("es")).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), """
+                        {"status": {"clusterUUID": "%s", "bootstrap": {"state": "Complete"}}}""".formatted(
+                        UUID_OF_CLUSTER));
         startOperator();
     }
 
@@ -200,12 +200,15 @@ class ClusterStatesApiServerTest extends OperatorTest {
     private void assertWarningsOnlyFor(Map<String, Row> table, Set<String> stalled) {
         Set<String> expected = new TreeSet<>(table.keySet());
         expected.removeIf(kind -> !stalled.contains(table.get(kind).stalled()));
-        patiently().untilAsserted(() -> assertThat(
-                        client.v1().events().inNamespace(namespace).list().getItems().stream()
+        patiently()
+                .untilAsserted(() -> assertThat(client.v1().events().inNamespace(namespace).list().getItems().stream()
                                 .filter(event -> event.getType().equals("Warning")
-                                        && event.getInvolvedObject().getName().equals(name(event.getInvolvedObject().getKind())))
+                                        && event.getInvolvedObject()
+                                                .getName()
+                                                .equals(name(event.getInvolvedObject()
+                                                        .getKind())))
                                 .map(event -> event.getInvolvedObject().getKind()))
-                .containsExactlyInAnyOrderElementsOf(expected));
+                        .containsExactlyInAnyOrderElementsOf(expected));
     }
 
     private static String resultReason(JsonNode resource) {

@@ -62,7 +62,7 @@ final class StatusWords {
                 "ClusterContent")) {
             names.add("reasons " + owner, of(ConnectionReason.values()));
         }
-        
+
         for (String owner : List.of("Schedule", "ElasticUser", "Kibana")) {
             names.add("reasons " + owner, ConnectionReason.ClusterHibernated.name());
         }

@@ -31,9 +31,10 @@ class LinkRuleTest {
 
         LinkState state = LinkRule.of(ID, Optional.of(cluster), Optional.empty(), isStarting);
 
-        assertThat(state instanceof LinkState.Unusable unusable
-                        ? unusable.reason().name()
-                        : state.getClass().getSimpleName())
+        assertThat(
+                        state instanceof LinkState.Unusable unusable
+                                ? unusable.reason().name()
+                                : state.getClass().getSimpleName())
                 .isEqualTo(expected);
     }
 

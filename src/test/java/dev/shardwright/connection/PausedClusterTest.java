@@ -44,8 +44,7 @@ class PausedClusterTest {
                 new IdentitySupport("9.5.3", false),
                 false,
                 Target.outside(BaseUrl.of("https://es.example.org"), new Authentication.None(), new Trust.Public()));
-        LinkState link =
-                LinkRule.of(ResourceID.fromResource(cluster), Optional.of(cluster), Optional.of(entry), false);
+        LinkState link = LinkRule.of(ResourceID.fromResource(cluster), Optional.of(cluster), Optional.of(entry), false);
         new TargetClusters(endpoint -> new FakeElasticsearch())
                 .at(() -> link, () -> {})
                 .ask(api -> Reply.failure(failure, "the cause"));

@@ -33,8 +33,7 @@ class FailedShardTest {
     void damagedCopy() throws Exception {
         assertThat(explain("""
                 {"index": "w", "shard": 0, "can_allocate": "no_valid_shard_copy", "unassigned_info": {"details": "node_left [a]"},
-                 "node_allocation_decisions": [{"store": {"store_exception": {"reason": "checksum failed"}}}]}"""))
-                .startsWith("w[0] has no usable copy: checksum failed. ");
+                 "node_allocation_decisions": [{"store": {"store_exception": {"reason": "checksum failed"}}}]}""")).startsWith("w[0] has no usable copy: checksum failed. ");
     }
 
     @Test
@@ -48,7 +47,8 @@ class FailedShardTest {
     private static String explain(String answer) throws Exception {
         try (TestServer server = TestServer.plain().answers(200, answer);
                 HttpElasticsearch api = new HttpElasticsearch(
-                        new Target(List.of(server.endpoint("es")), false, "op", "password", List.of(), Optional.empty()),
+                        new Target(
+                                List.of(server.endpoint("es")), false, "op", "password", List.of(), Optional.empty()),
                         NO_DEADLINE)) {
             return api.explain(Shards.of("w/0: -").getFirst())
                     .asOptional()

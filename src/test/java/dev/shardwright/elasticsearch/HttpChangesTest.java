@@ -37,7 +37,10 @@ class HttpChangesTest extends OneServerTest {
                 new Change("drain", api -> required(api.drain(Set.of("b", "a"))), DetailAnswers.ACKNOWLEDGED),
                 new Change("exclude", api -> required(api.excludeFromVoting("m 1")), ""),
                 new Change("clear", api -> required(api.clearVotingExclusions()), ""),
-                new Change("register", api -> required(api.registerRestart("n/1", "a \"new\" image")), "{\"acknowledged\":true}"),
+                new Change(
+                        "register",
+                        api -> required(api.registerRestart("n/1", "a \"new\" image")),
+                        "{\"acknowledged\":true}"),
                 new Change("forget", api -> required(api.forgetShutdown("n1")), "{\"acknowledged\":true}"),
                 new Change("reload", api -> api.reloadSecureSettings("a1"), DetailAnswers.RELOADED));
     }
@@ -141,7 +144,8 @@ class HttpChangesTest extends OneServerTest {
     @MethodSource("votes")
     void aRecordedExclusionNeedNotTakeEffectAtOnce(int status, String body, boolean done) {
         server.answers(status, body);
-        assertThat(required(api.excludeFromVoting("m-0")).asOptional().isPresent()).isEqualTo(done);
+        assertThat(required(api.excludeFromVoting("m-0")).asOptional().isPresent())
+                .isEqualTo(done);
         assertThat(required(api.clearVotingExclusions()).asOptional()).isEmpty();
     }
 

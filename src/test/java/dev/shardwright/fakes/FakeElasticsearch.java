@@ -82,6 +82,7 @@ public class FakeElasticsearch implements DataApi {
     public final List<String> changes = new ArrayList<>();
     /** If true, requests get no response. */
     public List<String> pathRepo = List.of();
+
     public boolean isUnreachable;
     /** How long the next snapshots take. */
     public Duration snapshotDuration = Duration.ofSeconds(42);

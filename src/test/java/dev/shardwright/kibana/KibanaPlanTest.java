@@ -102,7 +102,8 @@ class KibanaPlanTest {
     void userThatAPausedClusterDoesNotGetNamesThePause() {
         storeUser();
         answer = answer(OLD, false, Optional.empty());
-        ClusterEndpoint paused = new ClusterEndpoint("ns/es", ACCESS.target().orElseThrow(), Optional.of("it is paused"));
+        ClusterEndpoint paused =
+                new ClusterEndpoint("ns/es", ACCESS.target().orElseThrow(), Optional.of("it is paused"));
         access = new KibanaCluster(new LinkState.Usable(paused), Optional.empty(), Optional.empty());
         assertThat(configuration().findings()).extracting(Finding::message).containsExactly("it is paused");
     }

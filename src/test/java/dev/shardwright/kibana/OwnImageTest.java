@@ -14,7 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which tags count as the version of Kibana, for a new Kibana without spec.version and a cluster of 9.5.3. */
 class OwnImageTest {
     @ParameterizedTest
-    @CsvSource({"r/kibana:9.5.2, 9.5.2", "r/kibana:8.19.21, 8.19.21", "r/ui:9.5.2-3, 9.5.2", "r/ui:8.1.0,", "r/kibana:1.4.2,"})
+    @CsvSource({
+        "r/kibana:9.5.2, 9.5.2",
+        "r/kibana:8.19.21, 8.19.21",
+        "r/ui:9.5.2-3, 9.5.2",
+        "r/ui:8.1.0,",
+        "r/kibana:1.4.2,"
+    })
     void versionOfTheTag(String image, String version) {
         KibanaSpec spec = Serialization.unmarshal("image: " + image, KibanaSpec.class);
         assertThat(OwnImage.of(spec, Optional.empty(), ElasticVersion.parse("9.5.3")))

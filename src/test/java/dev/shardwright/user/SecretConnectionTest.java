@@ -63,7 +63,8 @@ class SecretConnectionTest {
         certificate(name);
         services();
 
-        assertStalled(user, SPEC, "AddressUnusable", "does not cover es-http.data.svc", name, "spec.url", "Secret mine");
+        assertStalled(
+                user, SPEC, "AddressUnusable", "does not cover es-http.data.svc", name, "spec.url", "Secret mine");
         assertThat(world.texts(user)).containsEntry("url", USUAL).containsKey("password");
     }
 
@@ -179,7 +180,8 @@ class SecretConnectionTest {
     void policyThatSurelyKeepsTheNamespaceOutIsReported(String policy, String ready) {
         cluster("networkPolicy: {disabled: true}");
         world.objects.policies.add(Serialization.unmarshal(
-                "---\n{metadata: {name: closed}, spec: {policyTypes: [Ingress], " + policy + "}}", NetworkPolicy.class));
+                "---\n{metadata: {name: closed}, spec: {policyTypes: [Ingress], " + policy + "}}",
+                NetworkPolicy.class));
 
         world.apply(GUEST, SPEC);
         world.pass(UserWorld.TWO_MINUTES);

@@ -26,8 +26,7 @@ final class BackupChecks {
         if (location.isEmpty()) {
             return;
         }
-        JsonNode nodes = Service.of(kubernetes, cluster)
-                .ask(elastic -> elastic.get(DATA_NODES));
+        JsonNode nodes = Service.of(kubernetes, cluster).ask(elastic -> elastic.get(DATA_NODES));
         for (JsonNode node : nodes.required("nodes")) {
             Path first = Path.of(Json.texts(node.at("/settings/path/repo")).getFirst());
             assertLasts(

@@ -25,9 +25,9 @@ final class IndexChecks {
                 body.path("aliases").fieldNames().forEachRemaining(excused::add);
             } else {
                 elastic.count("/" + index + "/_count");
-                body.path("aliases").forEachEntry((alias, options) -> aliases.computeIfAbsent(
-                                alias, unused -> new ArrayList<>())
-                        .add(options));
+                body.path("aliases")
+                        .forEachEntry((alias, options) -> aliases.computeIfAbsent(alias, unused -> new ArrayList<>())
+                                .add(options));
             }
         });
         excused.forEach(aliases::remove);

@@ -62,10 +62,11 @@ class RepeatedCheckTest {
             }
         });
         return new RepeatedCheck(
-                claim,
-                null,
-                new PlainObject(Json.yaml(READY)),
-                () -> Optional.of(new PlainObject(Json.yaml(later))),
-                patience).result();
+                        claim,
+                        null,
+                        new PlainObject(Json.yaml(READY)),
+                        () -> Optional.of(new PlainObject(Json.yaml(later))),
+                        patience)
+                .result();
     }
 }

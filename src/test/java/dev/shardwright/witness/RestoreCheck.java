@@ -41,7 +41,8 @@ final class RestoreCheck {
         if (!skips
                 && counted.path("indices").asInt() == restored.size()
                 && documents < counted.path("documents").asLong()) {
-            throw Objection.forNow("%s have %d documents, not %s".formatted(restored, documents, counted.get("documents")));
+            throw Objection.forNow(
+                    "%s have %d documents, not %s".formatted(restored, documents, counted.get("documents")));
         }
     }
 

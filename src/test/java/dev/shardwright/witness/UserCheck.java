@@ -20,9 +20,10 @@ final class UserCheck {
         PlainObject cluster = kubernetes.clusterOf(user);
         Service service = Service.ofUser(kubernetes, user);
         service.useEach(node -> node.get("/_security/_authenticate"));
-        List<JsonNode> roles = Service.of(kubernetes, cluster).ask(elastic -> Json.texts(user.at("/spec/roles")).stream()
-                .map(role -> definition(kubernetes, cluster, elastic, role))
-                .toList());
+        List<JsonNode> roles = Service.of(kubernetes, cluster)
+                .ask(elastic -> Json.texts(user.at("/spec/roles")).stream()
+                        .map(role -> definition(kubernetes, cluster, elastic, role))
+                        .toList());
         service.useOne(application -> roles.forEach(role -> use(application, role)));
     }
 

@@ -83,7 +83,11 @@ class LastingStorageTest {
                 "no kept snapshot",
                 SOON,
                 () -> resources.state(SnapshotSchedule.class, "scratch", ""),
-                () -> resources.get(SnapshotSchedule.class, "scratch").getStatus().kept() == 0);
+                () -> resources
+                                .get(SnapshotSchedule.class, "scratch")
+                                .getStatus()
+                                .kept()
+                        == 0);
 
         cluster.elastic().send("DELETE", "/orders", "");
         resources.apply("Restore", "orders", "snapshotRef: {name: kept}\nindices: [orders]");

@@ -95,8 +95,8 @@ class CombinationsTest {
         resources.await(Restore.class, "waiting", "Succeeded", "Unknown", "ClusterHibernated", Shop.SOON);
 
         List<String> runs = runs(resources);
-        Waiting.during("no run starts", ONE_RUN, () -> runs(resources).toString(), () -> runs.containsAll(
-                runs(resources)));
+        Waiting.during(
+                "no run starts", ONE_RUN, () -> runs(resources).toString(), () -> runs.containsAll(runs(resources)));
         assertThat(Shop.KINDS).allSatisfy(kind -> assertThat(resources.state(kind, NAME, "Stalled"))
                 .doesNotContain("Stalled=True"));
 
@@ -119,10 +119,10 @@ class CombinationsTest {
         Resources resources = new Resources(cluster.namespace());
         for (var kind : Shop.KINDS) {
             Waiting.until(
-                    kind.getSimpleName() + " " + what,
-                    Shop.SOON,
-                    () -> resources.state(kind, NAME, ""),
-                    () -> resources.condition(kind, NAME, "Ready").filter(wanted).isPresent());
+                    kind.getSimpleName() + " " + what, Shop.SOON, () -> resources.state(kind, NAME, ""), () -> resources
+                            .condition(kind, NAME, "Ready")
+                            .filter(wanted)
+                            .isPresent());
             Console.print("  " + kind.getSimpleName() + " " + resources.state(kind, NAME, "Ready"));
             resources.checkClaims(kind, NAME);
         }

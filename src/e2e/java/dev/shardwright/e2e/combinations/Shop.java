@@ -119,9 +119,7 @@ final class Shop {
             resources.await(ElasticUser.class, user, "Ready", "True", "Available", SOON);
             client(user).send("PUT", "/orders-" + round + "/_doc/" + user + "?require_alias=true&refresh=true", "{}");
         }
-        assertThat(count("orders-*"))
-                .as("documents of all rounds")
-                .isEqualTo((long) round * CREDENTIALS.size());
+        assertThat(count("orders-*")).as("documents of all rounds").isEqualTo((long) round * CREDENTIALS.size());
         client(NAME).send("PUT", "/" + oldIndex() + "/_doc/1?refresh=true", "{}");
         written = Instant.now();
     }
@@ -136,14 +134,17 @@ final class Shop {
         resources.await(SnapshotSchedule.class, NAME, "Protected", "True", "LastRunSucceeded", SOON);
 
         Optional<ScheduledRun> earlier = Optional.ofNullable(schedule().lastProof());
-        applySchedule("""
+        applySchedule(
+                """
                 drill:
                   schedule: "* * * * *"
                   indices: [shop-%d]
                   throwAwayCluster: {resources: %s, storage: {size: 1Gi}}
                 """.formatted(round, ClusterManifest.load("single").pool("node").get("resources")));
-        await(SnapshotSchedule.class, "a successful drill", () -> !earlier.equals(
-                Optional.ofNullable(schedule().lastProof())));
+        await(
+                SnapshotSchedule.class,
+                "a successful drill",
+                () -> !earlier.equals(Optional.ofNullable(schedule().lastProof())));
         applySchedule("");
         assertThat(schedule().lastProof().message()).contains(CREDENTIALS.size() + " documents in 1 ind");
     }
@@ -155,12 +156,11 @@ final class Shop {
 
     private void deleteOldIndex() {
         applyLifecycle();
-        await(IndexLifecycle.class, "the deletion of " + oldIndex(), () -> resources
-                .get(IndexLifecycle.class, NAME)
-                .getStatus()
-                .deleted()
-                .stream()
-                .anyMatch(deleted -> deleted.index().equals(oldIndex())));
+        await(
+                IndexLifecycle.class,
+                "the deletion of " + oldIndex(),
+                () -> resources.get(IndexLifecycle.class, NAME).getStatus().deleted().stream()
+                        .anyMatch(deleted -> deleted.index().equals(oldIndex())));
         resources.await(IndexLifecycle.class, NAME, "Ready", "True", "Managing", SOON);
         assertThat(count("old-*")).isZero();
     }
@@ -201,7 +201,10 @@ final class Shop {
     }
 
     private long count(String index) {
-        return client(NAME).send("GET", "/" + index + "/_count", "").path("count").asLong();
+        return client(NAME)
+                .send("GET", "/" + index + "/_count", "")
+                .path("count")
+                .asLong();
     }
 
     private ApplicationClient client(String user) {

@@ -66,7 +66,9 @@ class WhatRunsTest {
         namespace.apply(CONFIG_MAPS);
         ClusterManifest plain = ClusterManifest.load("single")
                 .putInPool("node", "heap", "384Mi")
-                .put("/config", "{node.attr: {rack: a, hall: one}, search.max_buckets: 1000, path.repo: [/tmp/backup]}");
+                .put(
+                        "/config",
+                        "{node.attr: {rack: a, hall: one}, search.max_buckets: 1000, path.repo: [/tmp/backup]}");
         Cluster cluster = namespace.apply(plain.putInPool("node", "podTemplate", OVERRIDES));
         assertThat(awaitReconciling(cluster, "DiffersFromSpec", ""))
                 .contains("heap is 384Mi, but the heap is 400Mi on single-node-0")
@@ -86,7 +88,8 @@ class WhatRunsTest {
         assertThat(cluster.incarnations()).isEqualTo(before);
 
         // The ID of the image shows no version, like a tag of the user.
-        ClusterManifest byId = plain.put("/image", pod.getStatus().getContainerStatuses().getFirst().getImageID());
+        ClusterManifest byId = plain.put(
+                "/image", pod.getStatus().getContainerStatuses().getFirst().getImageID());
         namespace.apply(byId.withVersion(later));
         assertThat(awaitReconciling(cluster, "DiffersFromSpec", "spec.version"))
                 .startsWith("spec.version is " + later + ", but Elasticsearch " + version + " runs on single-node-0")
@@ -104,7 +107,8 @@ class WhatRunsTest {
     }
 
     @Test
-    @DisplayName("kubectl rollout restart restarts a node once, also if the operator is killed; other edits have an event")
+    @DisplayName(
+            "kubectl rollout restart restarts a node once, also if the operator is killed; other edits have an event")
     void commandsOfKubectl(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("rollout");
@@ -112,7 +116,8 @@ class WhatRunsTest {
                 .apply(ClusterManifest.load("single")
                         .put("/http/service", "{type: NodePort, nodePort: 30920, externalTrafficPolicy: Local}"))
                 .awaitSettled(Cluster.FORMATION);
-        assertThat(kubectl(namespace, "get", "service/single-http", "-o=jsonpath={..nodePort} {..externalTrafficPolicy}"))
+        assertThat(kubectl(
+                        namespace, "get", "service/single-http", "-o=jsonpath={..nodePort} {..externalTrafficPolicy}"))
                 .isEqualTo("30920 Local");
 
         // An earlier operator left the request in the template, and did not have the annotation.
@@ -132,7 +137,8 @@ class WhatRunsTest {
                 "a new pod",
                 SOON,
                 cluster::progress,
-                () -> cluster.pod("single-node-0").isPresent() && !cluster.incarnations().equals(first));
+                () -> cluster.pod("single-node-0").isPresent()
+                        && !cluster.incarnations().equals(first));
         Map<String, String> second = cluster.incarnations();
         cluster.awaitSettled(SOON);
         staysAsItIs(cluster, second);
@@ -162,10 +168,12 @@ class WhatRunsTest {
     private static String awaitReconciling(Cluster cluster, String reason, String text) {
         Long generation = cluster.resource().get().getMetadata().getGeneration();
         Supplier<Optional<String>> message = () -> cluster.condition("Reconciling")
-                .filter(c -> generation.equals(c.getObservedGeneration()) && c.getReason().equals(reason))
+                .filter(c -> generation.equals(c.getObservedGeneration())
+                        && c.getReason().equals(reason))
                 .map(Condition::getMessage)
                 .filter(found -> found.contains(text));
-        Waiting.until(reason + " " + text, Cluster.FORMATION, cluster::progress, () -> message.get().isPresent());
+        Waiting.until(reason + " " + text, Cluster.FORMATION, cluster::progress, () -> message.get()
+                .isPresent());
         return message.get().orElseThrow();
     }
 }

@@ -50,9 +50,9 @@ class QuietOperationsTest {
         Cluster cluster = namespaces.open("quiet").apply(manifest).awaitSettled(A_FEW_NODES);
 
         List<String> atStart = loggedWarnings(cluster);
-        Waiting.during("no new warning", IDLE, () -> String.join("\n", loggedWarnings(cluster)), () -> loggedWarnings(
-                        cluster)
-                .equals(atStart));
+        Waiting.during(
+                "no new warning", IDLE, () -> String.join("\n", loggedWarnings(cluster)), () -> loggedWarnings(cluster)
+                        .equals(atStart));
 
         applyAndWait(cluster, replicas(manifest, "node", 2), A_FEW_NODES);
         assertThat(cluster.elastic().nodes()).containsExactlyInAnyOrder("single-node-0", "single-node-1");
@@ -99,7 +99,8 @@ class QuietOperationsTest {
     }
 
     private static void assertNoWarningEvent(Cluster cluster) {
-        List<String> events = cluster.namespace()
+        List<String> events = cluster
+                .namespace()
                 .client()
                 .v1()
                 .events()

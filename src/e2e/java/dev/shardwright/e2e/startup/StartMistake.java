@@ -54,18 +54,10 @@ public record StartMistake(
                     "{bootstrap.password: not-here}",
                     "bootstrap.password.*secure setting",
                     "secureSettings"),
-            config(
-                    "a variable that is not set",
-                    "{node.attr.rack: '${RACK}'}",
-                    "placeholder 'RACK'",
-                    "podTemplate"),
-            config(
-                    "a file that is not mounted",
-                    """
+            config("a variable that is not set", "{node.attr.rack: '${RACK}'}", "placeholder 'RACK'", "podTemplate"),
+            config("a file that is not mounted", """
                     {xpack.security.authc.realms.ldap.company: {order: 1, url: 'ldaps://ldap.invalid', \
-                    user_dn_templates: ['cn={0}'], ssl.certificate_authorities: [ldap/ca.pem]}}""",
-                    "config/ldap/ca.pem",
-                    "podTemplate"),
+                    user_dn_templates: ['cn={0}'], ssl.certificate_authorities: [ldap/ca.pem]}}""", "config/ldap/ca.pem", "podTemplate"),
             config(
                     "a failed bootstrap check",
                     "{bootstrap.memory_lock: true}",
@@ -73,7 +65,8 @@ public record StartMistake(
                     "bootstrap.memory_lock"),
             new StartMistake(
                     "an ordinary setting in secureSettings",
-                    objects("{apiVersion: v1, kind: Secret, metadata: {name: keys}, stringData: {search.max_buckets: '5'}}"),
+                    objects(
+                            "{apiVersion: v1, kind: Secret, metadata: {name: keys}, stringData: {search.max_buckets: '5'}}"),
                     (manifest, pool) -> manifest.put("/secureSettings", "[{secretName: keys}]"),
                     "search.max_buckets",
                     "secureSettings"),
@@ -86,12 +79,14 @@ public record StartMistake(
             spec("a misspelled plugin", "/plugins", "[analysis-ico]", "plugin analysis-ico", "spec.plugins"),
             namespace(
                     "a quota",
-                    objects("{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {limits.memory: 600Mi}}}"),
+                    objects(
+                            "{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {limits.memory: 600Mi}}}"),
                     "exceeded quota: team.*limits.memory",
                     "ResourceQuota"),
             namespace(
                     "a LimitRange",
-                    objects("{apiVersion: v1, kind: LimitRange, metadata: {name: small}, spec: {limits: [{type: Container, max: {memory: 600Mi}}]}}"),
+                    objects(
+                            "{apiVersion: v1, kind: LimitRange, metadata: {name: small}, spec: {limits: [{type: Container, max: {memory: 600Mi}}]}}"),
                     "maximum memory usage per Container is 600Mi",
                     "LimitRange"),
             new StartMistake(

@@ -28,7 +28,8 @@ class RefusedRequestTest {
     private static final String REMEDY = "PUT /_cluster/settings ";
 
     @Test
-    @DisplayName("an archived setting is named before an upgrade; a refused drain is Stalled, and its command ends that")
+    @DisplayName(
+            "an archived setting is named before an upgrade; a refused drain is Stalled, and its command ends that")
     void archivedSetting(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         ClusterManifest one = ClusterManifest.load("single").withVersion(AVAILABLE.major(7));
@@ -59,8 +60,9 @@ class RefusedRequestTest {
         Condition refused = cluster.awaitStalledMessage("Draining [single-more-0] failed", SOON);
         assertThat(refused.getStatus() + " " + refused.getReason()).isEqualTo("True RequestRefused");
         assertThat(refused.getMessage()).contains("unknown setting [archived." + SETTING + "]");
-        Waiting.during("Stalled stays as it is", Duration.ofSeconds(25), cluster::progress, () -> cluster.condition("Stalled")
-                .equals(Optional.of(refused)));
+        Waiting.during(
+                "Stalled stays as it is", Duration.ofSeconds(25), cluster::progress, () -> cluster.condition("Stalled")
+                        .equals(Optional.of(refused)));
 
         String message = refused.getMessage();
         cluster.elastic()

@@ -14,9 +14,13 @@ import dev.shardwright.api.Urgency;
  */
 public enum ContentReason implements ExplainedReason {
     Applied(Never, "True", "the cluster has everything in the spec", "no action needed. See also `status.warnings`"),
-    DryRun(Requested, "True", "`spec.dryRun` is true: nothing is changed", "see `status.changes`. To apply them, set it to false"),
+    DryRun(
+            Requested,
+            "True",
+            "`spec.dryRun` is true: nothing is changed",
+            "see `status.changes`. To apply them, set it to false"),
     Applying(Later, "False", "the operator makes the changes in `status.changes`", "wait"),
-    
+
     WaitingForRestore(
             Never,
             "False",
@@ -74,7 +78,9 @@ public enum ContentReason implements ExplainedReason {
             "no action needed"),
     ContentChanged(
             Never,
-            "event", "objects were created, updated or removed, because the spec has changed", "no action needed"),
+            "event",
+            "objects were created, updated or removed, because the spec has changed",
+            "no action needed"),
     DriftRepaired(
             Never,
             "event",

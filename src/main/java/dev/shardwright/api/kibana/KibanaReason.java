@@ -59,7 +59,9 @@ public enum KibanaReason implements ExplainedReason {
             "correct the setting that the message names. Running pods keep their configuration"),
     InvalidPodTemplate(
             AtOnce,
-            "False", "`spec.podTemplate` is not a valid pod template, or changes a protected field", "correct it"),
+            "False",
+            "`spec.podTemplate` is not a valid pod template, or changes a protected field",
+            "correct it"),
     InvalidSpec(AtOnce, "False", "a field is not valid", "correct the field that the message names"),
     SecretMissing(
             AtOnce,

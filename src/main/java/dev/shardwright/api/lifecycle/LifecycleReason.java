@@ -13,9 +13,14 @@ import dev.shardwright.api.Urgency;
  */
 public enum LifecycleReason implements ExplainedReason {
     Managing(Never, "True", "the rules are applied", "no action needed. The message has the next change"),
-    DryRun(Requested, "True", "`spec.dryRun` is true: nothing is changed", "see `status.next`. To start, set it to false"),
+    DryRun(
+            Requested,
+            "True",
+            "`spec.dryRun` is true: nothing is changed",
+            "see `status.next`. To start, set it to false"),
     Paused(Requested, "True", "`spec.paused` is true: the operator does nothing", "to continue, set it to false"),
-    InvalidSpec(AtOnce, "False", "a field is not valid. Nothing is changed", "correct the field that the message names"),
+    InvalidSpec(
+            AtOnce, "False", "a field is not valid. Nothing is changed", "correct the field that the message names"),
     PolicyConflict(
             AtOnce,
             "False",
@@ -73,7 +78,8 @@ public enum LifecycleReason implements ExplainedReason {
             "the index is old enough to be deleted. The newest successful snapshot does not have exactly its documents",
             "wait for the next snapshot"),
     ChangeFailed(Never, "kept", "the last change of the index failed", "see the message. The operator tries again"),
-    IndexDeleted(Never, "event", "an index was deleted by the rules", "no action needed. The message has its documents");
+    IndexDeleted(
+            Never, "event", "an index was deleted by the rules", "no action needed. The message has its documents");
 
     private final Urgency urgency;
     private final String status;

@@ -129,7 +129,12 @@ public enum SnapshotReason implements Reason {
             "False",
             "the storage service does not accept the credentials",
             "correct the credentials for the storage service"),
-    WrongRegion(AtOnce, Repository, "False", "the bucket is in another region", "set s3.region to the region of the bucket"),
+    WrongRegion(
+            AtOnce,
+            Repository,
+            "False",
+            "the bucket is in another region",
+            "set s3.region to the region of the bucket"),
     BucketMissing(
             AtOnce,
             Repository,
@@ -241,7 +246,10 @@ public enum SnapshotReason implements Reason {
             "correct the endpoint (s3.endpoint), or allow connections from the nodes to it"),
     NotVerifiedByAllNodes(
             Later,
-            Repository, "Unknown", "some nodes have not verified the repository yet", "the operator tries again"),
+            Repository,
+            "Unknown",
+            "some nodes have not verified the repository yet",
+            "the operator tries again"),
     ReadingRegistration(Never, Repository, "Unknown", "the operator reads the registration from the cluster"),
     CheckingLocation(Never, Repository, "Unknown", "the operator checks who has written to the storage location"),
     Registering(
@@ -319,7 +327,8 @@ public enum SnapshotReason implements Reason {
             "see the answer of the API server in the message"),
     ClockWentBack(AtOnce, Schedule, "False", "the last run was for a time in the future", "check the operator's clock"),
     LastRunSucceeded(Never, Protected, "True", "the last run was successful, and its snapshot exists"),
-    RunUnderWay(Never, Protected, "True or False", "a run is in progress. The status is that of the run before it", "wait"),
+    RunUnderWay(
+            Never, Protected, "True or False", "a run is in progress. The status is that of the run before it", "wait"),
     LastRunFailed(AtOnce, Protected, "False", "the last run failed", "see `status.lastFailure`"),
     RunMissed(AtOnce, Protected, "False", "the last run was skipped", "see `status.lastMissed`"),
     NoRunYet(Never, Protected, "False", "there is no snapshot that you could restore", "wait for the first run"),
@@ -420,10 +429,10 @@ public enum SnapshotReason implements Reason {
                     "Unknown",
                     "nodes of one of the clusters are being restarted or removed. Writes to the source are not blocked"
                             + " before this has ended")),
-    AnotherSnapshotRuns(Never, Snapshot, "Unknown", "Elasticsearch is taking or deleting another snapshot in the repository"),
+    AnotherSnapshotRuns(
+            Never, Snapshot, "Unknown", "Elasticsearch is taking or deleting another snapshot in the repository"),
     RepositoryUnreadable(
-            Later,
-            Snapshot, "Unknown", "Elasticsearch cannot read the repository", "see its error in the message"),
+            Later, Snapshot, "Unknown", "Elasticsearch cannot read the repository", "see its error in the message"),
     NameInUse(Later, Snapshot, "Unknown", "a snapshot of this name exists, but the repository does not list it yet"),
     NotAccepted(
             Later,
@@ -431,7 +440,8 @@ public enum SnapshotReason implements Reason {
             "Unknown",
             "Elasticsearch cannot start the snapshot now",
             "see its error in the message. The operator tries again"),
-    SnapshotNotSeen(Later, Snapshot, "Unknown", "the repository does not list the snapshot", "the operator tries again"),
+    SnapshotNotSeen(
+            Later, Snapshot, "Unknown", "the repository does not list the snapshot", "the operator tries again"),
     IndexDeleted(
             Never,
             Snapshot,
@@ -595,12 +605,16 @@ public enum SnapshotReason implements Reason {
     TooManyShards(AtOnce, Restore, "False", "the shard limit would be exceeded", "add nodes, or restore fewer indices"),
     AllocationDisabled(
             AtOnce,
-            Restore, "False", "the cluster allocates no shards", "set `cluster.routing.allocation.enable` to all"),
+            Restore,
+            "False",
+            "the cluster allocates no shards",
+            "set `cluster.routing.allocation.enable` to all"),
     SnapshotRuns(
             Never,
             row(Restore, "Unknown", "the Snapshot has not finished yet"),
             row(Migration, "Unknown", "a Snapshot of the Migration is in progress", "see the Snapshot in the message")),
-    RestoreRuns(Never, Migration, "Unknown", "a Restore of the Migration is in progress", "see the Restore in the message"),
+    RestoreRuns(
+            Never, Migration, "Unknown", "a Restore of the Migration is in progress", "see the Restore in the message"),
     RecordMissing(
             AtOnce,
             Restore,
@@ -635,11 +649,12 @@ public enum SnapshotReason implements Reason {
             "the first copy is complete; the source accepts writes",
             "set `cutover.move: Proceed`"),
     CatchUpSnapshotting(
-            Never,
-            Migration, "Unknown", "taking a snapshot of the changes on the source, which still accepts writes"),
-    CatchUpRestoring(Never, Migration, "Unknown", "restoring the changes on the target; the source still accepts writes"),
+            Never, Migration, "Unknown", "taking a snapshot of the changes on the source, which still accepts writes"),
+    CatchUpRestoring(
+            Never, Migration, "Unknown", "restoring the changes on the target; the source still accepts writes"),
     Blocking(Never, Migration, "Unknown", "writes to the source are being blocked"),
-    DeltaSnapshotting(Never, Migration, "Unknown", "writes to the source are blocked; taking a snapshot of the last changes"),
+    DeltaSnapshotting(
+            Never, Migration, "Unknown", "writes to the source are blocked; taking a snapshot of the last changes"),
     DeltaRestoring(Never, Migration, "Unknown", "restoring the last changes on the target and comparing the documents"),
     Switching(Never, Migration, "Unknown", "switching the application to the target"),
     BlockTooLong(
@@ -676,8 +691,7 @@ public enum SnapshotReason implements Reason {
                     "indices of the source are in Amazon's UltraWarm storage. The source accepts writes",
                     "move them to hot storage. Before the start, you can also exclude them in `indices`")),
     StartingPolicies(
-            Never,
-            Migration, "Unknown", "giving the indices on the target their lifecycle policies, after the switch"),
+            Never, Migration, "Unknown", "giving the indices on the target their lifecycle policies, after the switch"),
     StillWritable(
             Later,
             Migration,

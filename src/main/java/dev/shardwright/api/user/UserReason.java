@@ -12,8 +12,12 @@ import dev.shardwright.api.Urgency;
  * docs/reasons.md from them.
  */
 public enum UserReason implements ExplainedReason {
-    Available(Never, "True", "every node accepts the login in the Secret, its certificate fits `url` and `ca.crt`, and all roles exist", "mount the Secret"),
-    
+    Available(
+            Never,
+            "True",
+            "every node accepts the login in the Secret, its certificate fits `url` and `ca.crt`, and all roles exist",
+            "mount the Secret"),
+
     ClusterMissing(
             Later,
             "False",
@@ -21,16 +25,24 @@ public enum UserReason implements ExplainedReason {
             "create it, or correct `spec.clusterRef`"),
     WaitingForCluster(
             Later,
-            "Unknown", "the cluster has no running node yet, or does not answer", "see the message and the cluster"),
+            "Unknown",
+            "the cluster has no running node yet, or does not answer",
+            "see the message and the cluster"),
     WaitingForNodes(
             Later,
-            "False", "not every node has loaded the login or its roles yet", "wait. This takes up to two minutes"),
+            "False",
+            "not every node has loaded the login or its roles yet",
+            "wait. This takes up to two minutes"),
     Rotating(
             Never,
             "True",
             "only `Reconciling` has this reason: the password will be replaced when the earlier one has ended",
             "wait until the time in the message"),
-    Rotated(Never, "event", "the Secret has a new password or API key", "let the application read it within ten minutes"),
+    Rotated(
+            Never,
+            "event",
+            "the Secret has a new password or API key",
+            "let the application read it within ten minutes"),
     RoleMissing(
             AtOnce,
             "False",

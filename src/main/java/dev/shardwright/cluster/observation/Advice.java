@@ -19,7 +19,8 @@ public final class Advice {
             new Entry("^Java does not start", "Correct ES_JAVA_OPTS or the files in jvm.options.d in the podTemplate"),
             new Entry(
                     "index level settings",
-                    "Remove them from " + CONFIG + ", and set them in an index template, for example with a ClusterContent"),
+                    "Remove them from " + CONFIG
+                            + ", and set them in an index template, for example with a ClusterContent"),
             new Entry("is a secure setting", "Move it from " + CONFIG + " to a Secret of spec.secureSettings"),
             new Entry("is a non-secure setting", "Move it from the Secret of spec.secureSettings to spec.config"),
             new Entry("unknown secure setting", "Correct or remove it in the Secret of spec.secureSettings"),
@@ -32,9 +33,12 @@ public final class Advice {
             new Entry(
                     "vm.max_map_count",
                     "Raise it on the host, or set spec.kernel.maxMapCount.mode to InitContainer or DisableMmap"),
-            new Entry("max file descriptors|max number of threads", "Raise this limit in the container runtime of the host"),
+            new Entry(
+                    "max file descriptors|max number of threads",
+                    "Raise this limit in the container runtime of the host"),
             new Entry("no space left on device", "Raise storage.size"),
-            new Entry("failed to obtain node locks", "Check that the volume is writable, and that no other pod uses it"),
+            new Entry(
+                    "failed to obtain node locks", "Check that the volume is writable, and that no other pod uses it"),
             new Entry(
                     "was built for Elasticsearch|plugin-descriptor|jar hell",
                     "Use plugins that are made for spec.version, in spec.plugins or in the image"),
@@ -43,20 +47,27 @@ public final class Advice {
                     "Mount it with the podTemplate, or correct the path in " + CONFIG),
             new Entry(
                     "unknown setting",
-                    "Correct or remove it in " + CONFIG + ". If it belongs to a plugin, add the plugin to spec.plugins"),
+                    "Correct or remove it in " + CONFIG
+                            + ". If it belongs to a plugin, add the plugin to spec.plugins"),
             new Entry("setting|failed to parse|Duplicate field", "Correct it in " + CONFIG));
 
     private static final List<Entry> FOR_KUBERNETES = List.of(
             new Entry("failed quota", "Set it in nodePools[].resources, or change the ResourceQuota"),
-            new Entry("exceeded quota.*(storage|persistentvolumeclaims)", "Lower storage.size, or raise the ResourceQuota"),
+            new Entry(
+                    "exceeded quota.*(storage|persistentvolumeclaims)",
+                    "Lower storage.size, or raise the ResourceQuota"),
             new Entry("exceeded quota", "Lower nodePools[].resources, or raise the ResourceQuota"),
-            new Entry("usage per (Container|Pod)|limit to request ratio", "Change nodePools[].resources, or the LimitRange"),
+            new Entry(
+                    "usage per (Container|Pod)|limit to request ratio",
+                    "Change nodePools[].resources, or the LimitRange"),
             new Entry("violates PodSecurity", "Correct the podTemplate, or use a namespace that allows this"),
             new Entry(
                     "(secret|configmap|serviceaccount|persistentvolumeclaim) \"[^\"]*\" not found|no PriorityClass",
                     "Create it, or correct the podTemplate"),
             new Entry("couldn't find key|references non-existent", "Add the key, or correct the podTemplate"),
-            new Entry("storageclass\\S* \"[^\"]*\" not found", "Create the StorageClass, or correct storage.storageClassName"),
+            new Entry(
+                    "storageclass\\S* \"[^\"]*\" not found",
+                    "Create the StorageClass, or correct storage.storageClassName"),
             new Entry("Insufficient ", "Add a host, or lower the requests in nodePools[].resources"),
             new Entry("anti-affinity|topology spread", "Add a host, or change spec.placement or the podTemplate"),
             new Entry(

@@ -83,8 +83,8 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
         }
         if (detail.contains("must not contain any index level settings")) {
             List<String> keys = PodFiles.indexSettings(pod);
-            return Optional.of("a node does not accept index level settings"
-                    + (keys.isEmpty() ? "" : ": " + ShortList.of(keys)));
+            return Optional.of(
+                    "a node does not accept index level settings" + (keys.isEmpty() ? "" : ": " + ShortList.of(keys)));
         }
         if (error.isEmpty() && exitCode() == BOOTSTRAP_CHECK) {
             return Optional.of("a bootstrap check failed"
@@ -96,7 +96,8 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
     /** Without the general parts of common errors. */
     private static String shorter(String error) {
         return ShortText.of(
-                error.replaceAll(" please check that any required plugins[^;]*|starting java failed with \\[\\d+] ?", "")
+                error.replaceAll(
+                                " please check that any required plugins[^;]*|starting java failed with \\[\\d+] ?", "")
                         .replaceAll(" (did you mean [^?]*\\?)", " ($1)"),
                 LONGEST);
     }

@@ -25,13 +25,15 @@ final class LogTail {
             "(?:\\[[^]]*]){0,3}\\[(?<level>TRACE|DEBUG|INFO|WARN|ERROR|FATAL) *](?: ?\\[[^]]*]){0,2} ?(?<message>.*)");
 
     /** What Elasticsearch writes before an exception. */
-    private static final Pattern INTRODUCTION = Pattern.compile("^(fatal exception while booting Elasticsearch|Exception"
-            + "|uncaught exception in thread \\[.*?]|fatal error in thread \\[.*?], exiting)(: |$)");
+    private static final Pattern INTRODUCTION =
+            Pattern.compile("^(fatal exception while booting Elasticsearch|Exception"
+                    + "|uncaught exception in thread \\[.*?]|fatal error in thread \\[.*?], exiting)(: |$)");
 
     /** Lines that say only that there was an error, or that a successful start has too. */
-    private static final Pattern GENERAL = Pattern.compile("(ERROR: )?Elasticsearch (died|did not exit|exited) .*"
-            + "|For complete error details.*|Refer to the log for.*|Error: Could not create the Java Virtual Machine\\."
-            + "|Error: A fatal exception has occurred.*|output:|error:|WARNING: .*|\\[[\\d.]+s]\\[\\w+ *]\\[(cds|aot).*");
+    private static final Pattern GENERAL = Pattern.compile(
+            "(ERROR: )?Elasticsearch (died|did not exit|exited) .*"
+                    + "|For complete error details.*|Refer to the log for.*|Error: Could not create the Java Virtual Machine\\."
+                    + "|Error: A fatal exception has occurred.*|output:|error:|WARNING: .*|\\[[\\d.]+s]\\[\\w+ *]\\[(cds|aot).*");
 
     /** What is left of a frame or of a JSON object whose beginning is cut off. */
     private static final Pattern REMAINS = Pattern.compile(
@@ -90,7 +92,8 @@ final class LogTail {
                         INTRODUCTION.matcher(line.strip()).replaceFirst("\n").split("\n", -1)))
                 .filter(line -> !GENERAL.matcher(line).matches())
                 .toList();
-        boolean beginsWithRemains = lines.size() > 1 && REMAINS.matcher(lines.getFirst()).matches();
+        boolean beginsWithRemains =
+                lines.size() > 1 && REMAINS.matcher(lines.getFirst()).matches();
         return beginsWithRemains ? lines.subList(1, lines.size()) : lines;
     }
 
@@ -106,7 +109,8 @@ final class LogTail {
                 return partOfJson(line);
             }
         }
-        boolean isJson = line.endsWith("\",") || line.endsWith("\"}") || line.endsWith("\" }") || line.endsWith("\"] }");
+        boolean isJson =
+                line.endsWith("\",") || line.endsWith("\"}") || line.endsWith("\" }") || line.endsWith("\"] }");
         return isJson ? partOfJson(line) : Stream.of(line);
     }
 
@@ -126,7 +130,12 @@ final class LogTail {
 
     /** One layout writes each line of a stack trace as a string on a line of its own, another all in one string. */
     private static Stream<String> partOfJson(String line) {
-        int start = STACK_TRACE.matcher(line).results().mapToInt(MatchResult::end).findFirst().orElse(0);
+        int start = STACK_TRACE
+                .matcher(line)
+                .results()
+                .mapToInt(MatchResult::end)
+                .findFirst()
+                .orElse(0);
         return line.substring(start)
                 .replaceFirst("^\"", "")
                 .replaceFirst("\",$|\"]? *}$", "")

@@ -220,7 +220,8 @@ public record NodeCondition(State state, String message) {
                 .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
                 .findFirst()
                 .map(c -> new NodeCondition(
-                        State.Scheduling, WaitingCause.ofScheduling(or(c.getMessage(), or(c.getReason(), "no message")))));
+                        State.Scheduling,
+                        WaitingCause.ofScheduling(or(c.getMessage(), or(c.getReason(), "no message")))));
     }
 
     private static Optional<String> failure(Pod pod) {
@@ -236,7 +237,8 @@ public record NodeCondition(State state, String message) {
         }
         Optional<ContainerStateTerminated> last =
                 Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated);
-        String waitsFor = state.getWaiting() == null ? "" : or(state.getWaiting().getReason(), "");
+        String waitsFor =
+                state.getWaiting() == null ? "" : or(state.getWaiting().getReason(), "");
         if (STUCK.contains(waitsFor) && (last.isEmpty() || !AFTER_START.contains(waitsFor))) {
             return Optional.of(WaitingCause.ofContainer(pod, status));
         }

@@ -43,7 +43,8 @@ final class NodeSetups {
         int before = setups.size();
         List<String> ids = List.copyOf(due.keySet());
         for (int from = 0; from < ids.size(); from += NODES_PER_REQUEST) {
-            api.setups(ids.subList(from, Math.min(ids.size(), from + NODES_PER_REQUEST)))
+            api
+                    .setups(ids.subList(from, Math.min(ids.size(), from + NODES_PER_REQUEST)))
                     .asOptional()
                     .orElse(List.of())
                     .stream()

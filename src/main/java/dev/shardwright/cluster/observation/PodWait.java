@@ -125,7 +125,8 @@ public record PodWait(Cause cause, String message, Instant until) {
         boolean volume = events.stream().anyMatch(event -> OF_VOLUMES.contains(event.reason()));
         return events.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PodWait(volume ? Cause.VOLUME : Cause.CONTAINERS, Advice.after(quote(events)), until));
+                : Optional.of(
+                        new PodWait(volume ? Cause.VOLUME : Cause.CONTAINERS, Advice.after(quote(events)), until));
     }
 
     private static String quote(List<ObjectEvent> events) {

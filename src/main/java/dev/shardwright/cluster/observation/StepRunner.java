@@ -3,8 +3,8 @@ package dev.shardwright.cluster.observation;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
-import dev.shardwright.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.elasticsearch.answer.Reply.Answer;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
@@ -82,7 +82,8 @@ final class StepRunner {
             };
         } catch (RuntimeException | Error e) {
             LOG.errorf(e, "internal error while changing Elasticsearch cluster %s", cluster);
-            return failed(step, "internal error in the operator (" + e.getClass().getSimpleName() + ").", Optional.empty());
+            return failed(
+                    step, "internal error in the operator (" + e.getClass().getSimpleName() + ").", Optional.empty());
         }
     }
 
@@ -92,8 +93,8 @@ final class StepRunner {
 
     private static String reasonOf(ErrorResponse error) {
         String outer = error.reason().isEmpty() ? error.type() : error.reason().replaceAll(";$", "");
-        return "Elasticsearch answers: "
-                + outer + (error.causes().isEmpty() ? "" : " (" + error.causes().getLast() + ")");
+        return "Elasticsearch answers: " + outer
+                + (error.causes().isEmpty() ? "" : " (" + error.causes().getLast() + ")");
     }
 
     private static String named(ElasticsearchStep step) {

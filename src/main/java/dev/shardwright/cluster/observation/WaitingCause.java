@@ -15,10 +15,11 @@ public final class WaitingCause {
     private static final int LONGEST = 700;
     private static final Set<String> MAIN_CONTAINERS = Set.of(Names.CONTAINER, KibanaNames.CONTAINER);
 
-    private static final Pattern STEPS_OF_CREATION =
-            Pattern.compile("(?i)^create .*? failed error: (failed to create PVC \\S+ )?(\\w+ \"[^\"]*\" is forbidden: )?");
-    private static final Pattern STEPS_OF_PULL = Pattern.compile("Back-off pulling image \"[^\"]*\"(: )?|ErrImagePull: "
-            + "|rpc error: code = \\w+ desc = |failed to (pull and unpack image|resolve (reference|image)) ?(\"[^\"]*\")?: ");
+    private static final Pattern STEPS_OF_CREATION = Pattern.compile(
+            "(?i)^create .*? failed error: (failed to create PVC \\S+ )?(\\w+ \"[^\"]*\" is forbidden: )?");
+    private static final Pattern STEPS_OF_PULL = Pattern.compile(
+            "Back-off pulling image \"[^\"]*\"(: )?|ErrImagePull: "
+                    + "|rpc error: code = \\w+ desc = |failed to (pull and unpack image|resolve (reference|image)) ?(\"[^\"]*\")?: ");
     private static final Pattern PREEMPTION = Pattern.compile("\\.? (no new claims to deallocate, )?preemption: .*");
 
     private WaitingCause() {}

@@ -32,7 +32,8 @@ final class WaitingShard {
         if (!copy.equals(waiting)) {
             waiting = copy;
             explanation = Optional.empty();
-            boolean isMissing = copy.filter(c -> c.primary() && c.node().isEmpty()).isPresent();
+            boolean isMissing =
+                    copy.filter(c -> c.primary() && c.node().isEmpty()).isPresent();
             due = isMissing ? details.at() : details.at().plus(INTERVAL);
         }
         if (copy.isPresent() && !details.at().isBefore(due)) {

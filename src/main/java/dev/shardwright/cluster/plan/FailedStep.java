@@ -54,8 +54,8 @@ public final class FailedStep {
         if (text.contains("cluster read-only")) {
             // If the cluster also has archived settings, Elasticsearch removes them and the block only together.
             return "Remove the block: "
-                    + DynamicSettings.removal(List.of(
-                            "cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete", "archived.*"));
+                    + DynamicSettings.removal(
+                            List.of("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete", "archived.*"));
         }
         if (text.contains("cluster.max_voting_config_exclusions")) {
             return "Raise that setting, or remove the exclusions of other clients:"

@@ -91,7 +91,8 @@ final class HealthRule {
         boolean isAway = s.nodes().stream().anyMatch(node -> node.holdsShards() && !node.isUp());
         return isAway
                 ? ""
-                : explanation(s) + ". If only the restart can correct this, set update.ignoreRules: [ClusterNotHealthy]";
+                : explanation(s)
+                        + ". If only the restart can correct this, set update.ignoreRules: [ClusterNotHealthy]";
     }
 
     private static String explanation(PlanContext s) {

@@ -98,7 +98,8 @@ final class ImageRule {
             reported(pod, seen).ifPresent(version -> add(known, pod.getSpec(), version));
         }
         // While no node answers, as in a hibernated cluster, the status has the version that they ran.
-        String recorded = cluster.getStatus() == null ? null : cluster.getStatus().version();
+        String recorded =
+                cluster.getStatus() == null ? null : cluster.getStatus().version();
         if (known.isEmpty()) {
             seen.statefulSets().stream()
                     .map(set -> set.getSpec().getTemplate())

@@ -34,16 +34,13 @@ final class NodeMessages {
         if (shutdown.isPresent()) {
             return join(unready(shutdown.get()), node.condition().message());
         }
-        return reloadsSecureSettings(node, s)
-                ? "reloads the changed secure settings"
-                : ofPod(node, s);
+        return reloadsSecureSettings(node, s) ? "reloads the changed secure settings" : ofPod(node, s);
     }
 
     /** If a claim has no volume, the message of the scheduler is only a consequence. */
     private static String ofPod(NodeView node, PlanContext s) {
-        String wait = node.pod()
-                .map(pod -> PodWait.describe(pod, s.seen(), s.now()))
-                .orElse("");
+        String wait =
+                node.pod().map(pod -> PodWait.describe(pod, s.seen(), s.now())).orElse("");
         String own = node.condition().message();
         if (node.condition().state() != State.Scheduling || wait.isEmpty()) {
             return join(own, wait);

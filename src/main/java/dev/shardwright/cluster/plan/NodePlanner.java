@@ -61,9 +61,7 @@ final class NodePlanner {
             }
         }
         return remember(new NodePlan(
-                node,
-                Optional.empty(),
-                NodeMessages.withOwn(NodeMessages.step(node, context), node, context)));
+                node, Optional.empty(), NodeMessages.withOwn(NodeMessages.step(node, context), node, context)));
     }
 
     private NodePlan remember(NodePlan plan) {

@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.plan;
 
 import dev.shardwright.cluster.plan.SpecComparison.Difference;
-import dev.shardwright.cluster.resources.UserSettings.Entry;
 import dev.shardwright.cluster.resources.UserSettings;
+import dev.shardwright.cluster.resources.UserSettings.Entry;
 import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.cluster.DynamicSettings;
 import java.util.ArrayDeque;
@@ -36,8 +36,8 @@ final class SettingsComparison {
         for (Entry entry : written.entries()) {
             String actual = started.get(entry.name());
             String dynamic = overridden.get(entry.name());
-            String asked = entry.place() + " sets " + entry.name()
-                    + (entry.isLiteral() ? " to " + shown(entry.text()) : "");
+            String asked =
+                    entry.place() + " sets " + entry.name() + (entry.isLiteral() ? " to " + shown(entry.text()) : "");
             if (dynamic != null && !isSameInAnyCase(entry.name(), entry.isLiteral() ? entry.text() : actual, dynamic)) {
                 differences.add(new Difference(
                         asked,
@@ -72,7 +72,8 @@ final class SettingsComparison {
                     "It is also set by " + last.place() + ". Remove one of the two");
         }
         return written.mayHaveMore()
-                ? new Difference(asked, "it has another value", "Remove it from the variables of envFrom, or of the image")
+                ? new Difference(
+                        asked, "it has another value", "Remove it from the variables of envFrom, or of the image")
                 : new Difference(
                         asked,
                         "it is " + shown(actual),

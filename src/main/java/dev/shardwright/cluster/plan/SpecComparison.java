@@ -53,7 +53,8 @@ public final class SpecComparison {
                     .flatMap(node -> node.view().member().stream())
                     .toList();
             nodes.forEach(node -> add(versions, version(cluster.getSpec(), pool, node), node));
-            List<Node> known = nodes.stream().filter(node -> node.setup().isPresent()).toList();
+            List<Node> known =
+                    nodes.stream().filter(node -> node.setup().isPresent()).toList();
             if (known.isEmpty()) {
                 continue;
             }
@@ -127,7 +128,8 @@ public final class SpecComparison {
                             + " or set heap to " + options.getLast() + "Mi"));
         }
         // Java reads the files in the order of their names, so that of the operator can override one of the user.
-        Optional<Long> lost = options.stream().filter(size -> !size.equals(wanted.get())).findFirst();
+        Optional<Long> lost =
+                options.stream().filter(size -> !size.equals(wanted.get())).findFirst();
         if (lost.isEmpty() || !UserSettings.mountsJavaOptions(pool)) {
             return List.of();
         }

@@ -161,13 +161,15 @@ final class UpgradeCheck {
     private void archivedIndexSettings() {
         for (boolean system : List.of(false, true)) {
             List<String> indices = facts.indices().stream()
-                    .filter(index -> index.system() == system && !index.archived().isEmpty())
+                    .filter(index ->
+                            index.system() == system && !index.archived().isEmpty())
                     .map(index -> index.name() + " (" + listed(index.archived()) + ")")
                     .toList();
             if (indices.isEmpty()) {
                 continue;
             }
-            String found = "these indices have archived settings, and refuse changes of their settings: " + listed(indices);
+            String found =
+                    "these indices have archived settings, and refuse changes of their settings: " + listed(indices);
             if (system) {
                 notes.add(found);
             } else {

@@ -61,7 +61,8 @@ final class VoteRules {
                         && !votes
                         && !s.voters().isEmpty()
                 ? Optional.empty()
-                : Optional.of(FailedStep.orElse(s, "it is not excluded from voting", "it is being excluded from voting"));
+                : Optional.of(
+                        FailedStep.orElse(s, "it is not excluded from voting", "it is being excluded from voting"));
     }
 
     static Optional<String> wouldLoseQuorum(NodeView node, PlanContext s, PlannedChanges chosen) {

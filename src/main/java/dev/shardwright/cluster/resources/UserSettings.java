@@ -57,10 +57,10 @@ public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
                                 Objects.toString(variable.getValue(), ""),
                                 true,
                                 "the variable " + variable.getName() + " in " + field + ".podTemplate"))));
-        container.stream().flatMap(ElasticsearchContainer::commandLine).forEach(part -> ASSIGNMENT
-                .matcher(part)
-                .results()
-                .forEach(found -> EnvironmentSettings.setting(found.group(1))
+        container.stream()
+                .flatMap(ElasticsearchContainer::commandLine)
+                .forEach(part -> ASSIGNMENT.matcher(part).results().forEach(found -> EnvironmentSettings.setting(
+                                found.group(1))
                         .ifPresent(name -> entries.add(new Entry(
                                 name,
                                 found.group(2),

@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
@@ -35,8 +34,9 @@ final class ConditionMessages {
         int left = groups.stream().skip(MOST_NODES).mapToInt(List::size).sum();
         return groups.stream()
                         .limit(MOST_NODES)
-                        .map(group -> ShortList.of(group.stream().map(NodePlan::node).toList(), MOST_NODES) + ": "
-                                + text(group.getFirst()))
+                        .map(group ->
+                                ShortList.of(group.stream().map(NodePlan::node).toList(), MOST_NODES) + ": "
+                                        + text(group.getFirst()))
                         .collect(joining("; "))
                 + (left > 0 ? "; " + left + " more in status.plan" : "");
     }
@@ -52,7 +52,8 @@ final class ConditionMessages {
             return message;
         }
         return report.plan().bootstrap().state() == BootstrapStatus.State.Complete
-                        || report.missing().stream().anyMatch(node -> node.view().fails())
+                        || report.missing().stream()
+                                .anyMatch(node -> node.view().fails())
                 ? of(report.missing()) + "; " + message
                 : message.replaceAll("\\.$", "") + "; " + of(report.missing());
     }
@@ -62,7 +63,8 @@ final class ConditionMessages {
         return "Elasticsearch lists these nodes, but their pods do not become ready: "
                 + ShortList.of(
                         nodes.stream()
-                                .map(node -> node.message().isEmpty() ? node.node() : node.node() + ": " + node.message())
+                                .map(node ->
+                                        node.message().isEmpty() ? node.node() : node.node() + ": " + node.message())
                                 .toList(),
                         MOST_NODES)
                 + report.failedStep()

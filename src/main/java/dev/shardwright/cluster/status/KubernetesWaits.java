@@ -22,10 +22,9 @@ import java.util.stream.Stream;
 final class KubernetesWaits {
     private static final int MOST_VOLUMES = 3;
 
-    private static final String OTHER_CLASS =
-            "Check the storage driver and the StorageClass. To use another"
-                    + " storageClassName or a smaller size, give the pool another name; if the cluster has not formed yet, delete"
-                    + " this resource and its volume claims, and apply it again";
+    private static final String OTHER_CLASS = "Check the storage driver and the StorageClass. To use another"
+            + " storageClassName or a smaller size, give the pool another name; if the cluster has not formed yet, delete"
+            + " this resource and its volume claims, and apply it again";
 
     private KubernetesWaits() {}
 

@@ -33,7 +33,8 @@ final class ReadyCondition {
             return condition(
                     report,
                     ConditionReason.NotFormed,
-                    ConditionMessages.withMissing(report, report.plan().bootstrap().message()));
+                    ConditionMessages.withMissing(
+                            report, report.plan().bootstrap().message()));
         }
         if (report.hibernates()) {
             return condition(
@@ -57,7 +58,8 @@ final class ReadyCondition {
                     ConditionReason.NodesMissing,
                     (PlannedChange.explains(report) ? PlannedChange.BEGINNING : "")
                             + ConditionMessages.of(report.missing()) + "; " + report.members() + " of "
-                            + report.wanted() + " nodes are in the cluster; health " + ConditionMessages.of(facts.get()));
+                            + report.wanted() + " nodes are in the cluster; health "
+                            + ConditionMessages.of(facts.get()));
         }
         return condition(
                 report,
@@ -71,7 +73,8 @@ final class ReadyCondition {
 
     private static Condition withoutAnswer(ReconcileResult report) {
         Optional<PollFailure> failure = report.seen().elasticsearch().pollFailure();
-        if (failure.map(f -> WHILE_STARTING.contains(f.problem())).orElse(true) && PlannedChange.explainsOutage(report)) {
+        if (failure.map(f -> WHILE_STARTING.contains(f.problem())).orElse(true)
+                && PlannedChange.explainsOutage(report)) {
             return downtime(report, "the cluster does not answer");
         }
         String why = failure.map(ConditionMessages::of).orElse("the operator has no answer from Elasticsearch yet");

@@ -137,7 +137,9 @@ final class StalledCondition {
         Optional<AllocationExplanation> failed =
                 report.facts().flatMap(Known::explanation).filter(AllocationExplanation::hasGivenUp);
         if (failed.isPresent() && report.missing().isEmpty() && Progress.waitsForShards(report)) {
-            return problem(ConditionReason.ShardsNotAllocated, withBlockedRestart(failed.get().text(), report));
+            return problem(
+                    ConditionReason.ShardsNotAllocated,
+                    withBlockedRestart(failed.get().text(), report));
         }
         if (isRedWithoutHotTier(report)) {
             return problem(

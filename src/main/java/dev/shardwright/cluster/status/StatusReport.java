@@ -241,7 +241,8 @@ public final class StatusReport {
             return report.isHibernated() ? Optional.empty() : Optional.of("the pods are being stopped");
         }
         if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
-            return Optional.of(ConditionMessages.withMissing(report, report.plan().bootstrap().message()));
+            return Optional.of(ConditionMessages.withMissing(
+                    report, report.plan().bootstrap().message()));
         }
         if (report.plan().takesOver()) {
             return Optional.of(TakeoverProgress.of(report));

@@ -15,8 +15,8 @@ public final class JavaError {
             + "(?<relation>Caused by: |Likely root cause: |Suppressed: )?"
             + "(?:[a-z][\\w]*\\.)*+(?<type>[A-Z][\\w$]*(?:Exception|Error))(?:: ?(?<message>.*)|\\[(?<short>.*)];?)?");
 
-    private static final Pattern FRAME =
-            Pattern.compile("at (\\S+\\(.*|.*:\\d+:\\d+\\)?|.* \\(<anonymous>\\))|\\.\\.\\. (\\d+ more|suppressed).*|<<<truncated>>>");
+    private static final Pattern FRAME = Pattern.compile(
+            "at (\\S+\\(.*|.*:\\d+:\\d+\\)?|.* \\(<anonymous>\\))|\\.\\.\\. (\\d+ more|suppressed).*|<<<truncated>>>");
 
     /** These exceptions have only a name as their message. */
     private static final Map<String, String> MEANINGS = Map.of(
@@ -45,7 +45,8 @@ public final class JavaError {
         boolean inMessage = false;
         // Elasticsearch 7 writes all causes into one line.
         for (String line : lines.stream()
-                .flatMap(line -> line.replace("; nested: ", "\nCaused by: ").concat("\n").lines())
+                .flatMap(line ->
+                        line.replace("; nested: ", "\nCaused by: ").concat("\n").lines())
                 .map(String::strip)
                 .toList()) {
             Matcher header = HEADER.matcher(line);
@@ -91,7 +92,8 @@ public final class JavaError {
         }
         // Elasticsearch reports all settings that are not valid in one exception.
         chain.stream()
-                .filter(cause -> cause.suppressed() && (parts.isEmpty() || cause.message().contains("setting [")))
+                .filter(cause -> cause.suppressed()
+                        && (parts.isEmpty() || cause.message().contains("setting [")))
                 .forEach(cause -> errors.add(cause.message()));
         return errors.isEmpty() ? chain.getLast().type() : String.join("; ", errors);
     }

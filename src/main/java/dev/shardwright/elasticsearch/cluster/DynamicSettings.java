@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The settings that were set through the API of a cluster. */
-public record DynamicSettings(FlatSettings persistent, @JsonProperty("transient") FlatSettings temporary) {
+public record DynamicSettings(
+        FlatSettings persistent, @JsonProperty("transient") FlatSettings temporary) {
     /** The removal of all settings that an upgrade has archived. */
     public static final String REMOVE_ARCHIVED = removal(List.of("archived.*"));
 

@@ -40,7 +40,8 @@ record ExplanationJson(
         nodeAllocationDecisions.orElse(List.of()).stream()
                 .flatMap(node -> node.deciders.orElse(List.of()).stream())
                 .filter(decider -> decider.decision.equals("NO"))
-                .forEach(decider -> refusals.putIfAbsent(PlainText.of(decider.decider), cut(withoutTrace(decider.explanation))));
+                .forEach(decider ->
+                        refusals.putIfAbsent(PlainText.of(decider.decider), cut(withoutTrace(decider.explanation))));
         String decision = canAllocate
                 .or(() -> canMoveToOtherNode)
                 .orElseThrow(() -> new MalformedAnswerException("it has no decision about the shard"));

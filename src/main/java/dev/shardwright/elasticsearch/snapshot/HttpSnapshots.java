@@ -156,7 +156,9 @@ public interface HttpSnapshots extends SnapshotApi {
     default Reply<Outcome<Set<String>>> snapshotUuids(String repository) {
         String path = path(repository) + "/_all?master_timeout=3s&verbose=false&filter_path=snapshots.uuid";
         return client().askRefusable(
-                        Kind.TABLE, Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::uuids), repository);
+                        Kind.TABLE,
+                        Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::uuids),
+                        repository);
     }
 
     @Override

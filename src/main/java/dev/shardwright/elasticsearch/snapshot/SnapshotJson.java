@@ -85,7 +85,8 @@ final class SnapshotJson {
             Map<String, List<String>> paths = new HashMap<>();
             for (NodeInfo node : nodes.values()) {
                 node.settings()
-                        .ifPresent(settings -> paths.put(node.name(), settings.path().repo()));
+                        .ifPresent(settings ->
+                                paths.put(node.name(), settings.path().repo()));
             }
             return paths;
         }

@@ -28,7 +28,8 @@ public final class UpgradeFactsReader {
 
     public static Reply<UpgradeFacts> read(HttpData cluster) {
         return indices(cluster).then(indices -> named("disks and allocation settings", cluster.capacity())
-                .then(capacity -> named("GET /_cluster/settings", cluster.client().ask(DynamicSettings.request()))
+                .then(capacity -> named(
+                                "GET /_cluster/settings", cluster.client().ask(DynamicSettings.request()))
                         .then(settings -> named("GET /_migration/deprecations", deprecations(cluster))
                                 .then(deprecations -> Reply.answer(
                                         new UpgradeFacts(indices, capacity, deprecations, settings.keySet()))))));

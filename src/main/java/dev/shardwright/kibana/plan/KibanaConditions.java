@@ -41,7 +41,8 @@ public record KibanaConditions(
     /** Ready, Reconciling and Stalled. */
     public List<Condition> all() {
         List<StalledRule.Wait> waits = new ArrayList<>();
-        // A wait of a Kibana can have progress, so WaitRule measures its time. If it lasts, it is the problem NoProgress.
+        // A wait of a Kibana can have progress, so WaitRule measures its time. If it lasts, it is the problem
+        // NoProgress.
         work().ifPresent(work -> waits.add(new StalledRule.Wait(work.reason(), work.message(), Urgency.Never)));
         problem()
                 .or(this::longWait)
@@ -71,7 +72,11 @@ public record KibanaConditions(
             return of(ConditionType.Ready, "False", KibanaReason.Stopped, "spec.replicas is 0");
         }
         if (isClusterHibernated()) {
-            return of(ConditionType.Ready, "False", ConnectionReason.ClusterHibernated, noAnswer.orElseThrow().message());
+            return of(
+                    ConditionType.Ready,
+                    "False",
+                    ConnectionReason.ClusterHibernated,
+                    noAnswer.orElseThrow().message());
         }
         if (rollout.ready() >= replicas) {
             return of(ConditionType.Ready, "True", KibanaReason.Available, "open " + address);
@@ -106,8 +111,7 @@ public record KibanaConditions(
     }
 
     private Optional<Finding> longWait() {
-        return since()
-                .filter(since -> !now.isBefore(since.plus(StalledRule.LONGEST_WAIT)))
+        return since().filter(since -> !now.isBefore(since.plus(StalledRule.LONGEST_WAIT)))
                 .map(since -> new Finding(
                         KibanaReason.NoProgress, cause() + ". There is no progress since " + Timestamps.text(since)));
     }

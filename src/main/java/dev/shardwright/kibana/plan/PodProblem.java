@@ -105,7 +105,10 @@ record PodProblem(Pod pod, Instant now) {
         }
         Matcher fatal = FATAL.matcher(log);
         String error = fatal.matches()
-                ? fatal.group(1).lines().filter(line -> !JavaError.isFrame(line)).collect(Collectors.joining(" "))
+                ? fatal.group(1)
+                        .lines()
+                        .filter(line -> !JavaError.isFrame(line))
+                        .collect(Collectors.joining(" "))
                 : log.lines().filter(SETTING.asPredicate()).findFirst().orElse("");
         String cause = ShortText.of(error, LONGEST);
         if (SETTING.matcher(error).find()) {

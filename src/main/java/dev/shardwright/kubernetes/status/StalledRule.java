@@ -61,7 +61,8 @@ public final class StalledRule {
         all.removeIf(StalledRule::isDerived);
         for (Wait wait : waits) {
             String type = needsPerson(resource, now, wait) ? STALLED : RECONCILING;
-            if (wait.urgency() != Urgency.Requested && Conditions.find(all, type).isEmpty()) {
+            if (wait.urgency() != Urgency.Requested
+                    && Conditions.find(all, type).isEmpty()) {
                 all.add(new ConditionBuilder(Conditions.of(resource, now, type, "True", wait.reason(), wait.message()))
                         .withLastTransitionTime(since(resource, type, wait).orElse(Timestamps.text(now)))
                         .build());
@@ -77,7 +78,8 @@ public final class StalledRule {
         if (Conditions.find(all, RECONCILING).isEmpty()) {
             all.add(
                     1,
-                    Conditions.of(resource, now, RECONCILING, "False", ConditionReason.Done, "no change is in progress"));
+                    Conditions.of(
+                            resource, now, RECONCILING, "False", ConditionReason.Done, "no change is in progress"));
         }
         if (Conditions.find(all, STALLED).isEmpty()) {
             all.add(Conditions.of(
@@ -141,8 +143,7 @@ public final class StalledRule {
     }
 
     /** Since when the stored condition of this type is True because of this wait. So a restart of the operator loses no time. */
-    private static Optional<String> since(
-            CustomResource<?, ? extends HasConditions> resource, String type, Wait wait) {
+    private static Optional<String> since(CustomResource<?, ? extends HasConditions> resource, String type, Wait wait) {
         return Conditions.find(resource, type)
                 .filter(before -> before.getStatus().equals("True")
                         && isSameWait(before.getReason(), wait.reason().name()))

@@ -34,8 +34,10 @@ public final class WorkloadEdits implements Applier.Listener {
     private record State(String uid, long generation, int replicas, String template) {
         static State of(HasMetadata workload) {
             return switch (workload) {
-                case StatefulSet set -> of(set, set.getSpec().getReplicas(), set.getSpec().getTemplate());
-                case Deployment other -> of(other, other.getSpec().getReplicas(), other.getSpec().getTemplate());
+                case StatefulSet set ->
+                    of(set, set.getSpec().getReplicas(), set.getSpec().getTemplate());
+                case Deployment other ->
+                    of(other, other.getSpec().getReplicas(), other.getSpec().getTemplate());
                 default -> throw new IllegalArgumentException(workload.getKind());
             };
         }
@@ -78,7 +80,8 @@ public final class WorkloadEdits implements Applier.Listener {
         if (found.replicas != last.replicas) {
             write(
                     owner,
-                    name + " was scaled to " + found.replicas + " by another client. The operator returns to the size in the"
+                    name + " was scaled to " + found.replicas
+                            + " by another client. The operator returns to the size in the"
                             + " spec. Change " + (isPool ? "spec.nodePools[].replicas" : "spec.replicas") + " of the "
                             + owner.getKind() + " instead");
         }
@@ -86,9 +89,11 @@ public final class WorkloadEdits implements Applier.Listener {
         if (!found.template.equals(last.template) && (isPool || !now.template.equals(found.template))) {
             write(
                     owner,
-                    "The pod template of " + name + " was changed by another client. The operator sets its own fields back"
+                    "The pod template of " + name
+                            + " was changed by another client. The operator sets its own fields back"
                             + (isPool ? ", and no pod restarts for the others" : "")
-                            + ". Change version, image, resources or podTemplate of the " + owner.getKind() + " instead");
+                            + ". Change version, image, resources or podTemplate of the " + owner.getKind()
+                            + " instead");
         }
     }
 

@@ -92,7 +92,8 @@ final class PresenceCheck {
         if (!isVerifiedSince && !RepositoryReadiness.mayHaveLostSnapshots(repository)) {
             return Optional.empty();
         }
-        String reason = Conditions.find(repository, "Ready").map(Condition::getReason).orElseThrow();
+        String reason =
+                Conditions.find(repository, "Ready").map(Condition::getReason).orElseThrow();
         return Optional.of(new Occasion(ResourceID.fromResource(repository), verifiedAt, reason));
     }
 
@@ -154,7 +155,9 @@ final class PresenceCheck {
         return inNamespace
                 .apply(snapshot.getMetadata().getNamespace())
                 .filter(other -> isComplete(other)
-                        && other.getSpec().repositoryRef().equals(snapshot.getSpec().repositoryRef())
+                        && other.getSpec()
+                                .repositoryRef()
+                                .equals(snapshot.getSpec().repositoryRef())
                         && Labels.label(other, Labels.SCHEDULE).equals(Labels.label(snapshot, Labels.SCHEDULE)))
                 .noneMatch(other -> end(other).isAfter(end(snapshot)));
     }

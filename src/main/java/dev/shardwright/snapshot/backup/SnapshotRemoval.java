@@ -55,7 +55,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
             reportWhyKept(snapshot, repository);
             return;
         }
-        new LastChange(run,  () -> references.cluster(snapshot))
+        new LastChange(run, () -> references.cluster(snapshot))
                 .attempt(() -> delete(snapshot, repository, rule))
                 .ifPresent(why -> events.write(
                         snapshot,

@@ -176,8 +176,8 @@ final class SnapshotReport {
 
     /** A lost snapshot can be read again. */
     SnapshotStatus back() {
-        String message = "the repository has the snapshot again: " + before.indices() + " indices from "
-                + before.finishedAt();
+        String message =
+                "the repository has the snapshot again: " + before.indices() + " indices from " + before.finishedAt();
         return with(before, "True", SnapshotReason.Completed, message, null);
     }
 

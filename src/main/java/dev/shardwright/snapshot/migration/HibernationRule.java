@@ -30,7 +30,8 @@ final class HibernationRule {
         for (LinkState cluster : clusters) {
             if (cluster instanceof LinkState.Unusable(var reason, var message)
                     && reason == ConnectionReason.ClusterHibernated) {
-                return Optional.of(new LinkState.Unusable(blocksWrites ? ConnectionReason.Unreachable : reason, message));
+                return Optional.of(
+                        new LinkState.Unusable(blocksWrites ? ConnectionReason.Unreachable : reason, message));
             }
         }
         return Optional.empty();

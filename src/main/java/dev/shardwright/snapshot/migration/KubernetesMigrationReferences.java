@@ -50,7 +50,7 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
             EventSourceContext<Migration> context) {
         this.client = client;
         this.clock = clock;
-        
+
         this.children = Map.of(
                 SnapshotRepository.class, source(SnapshotRepository.class, context),
                 Snapshot.class, source(Snapshot.class, context),
@@ -180,13 +180,13 @@ final class KubernetesMigrationReferences implements MigrationReferences, Workfl
 
     @Override
     public void forget(ResourceID migration) {
-        
+
         targets.forget(migration);
     }
 
     @Override
     public void close() {
-        
+
         targets.close();
     }
 }

@@ -546,7 +546,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private List<LinkState> links() {
-        return List.of(references.cluster(migration(), spec().source()), references.cluster(migration(), spec().target()));
+        return List.of(
+                references.cluster(migration(), spec().source()), references.cluster(migration(), spec().target()));
     }
 
     /** How long writes can still be blocked; empty if they are not blocked. It is not positive if the time is over. */

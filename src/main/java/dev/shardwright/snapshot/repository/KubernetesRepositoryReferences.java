@@ -52,7 +52,9 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
 
     @Override
     public Set<String> members(SnapshotRepository repository) {
-        return link.entry(repository, repository.getSpec()).map(ClusterDirectory.Entry::members).orElse(Set.of());
+        return link.entry(repository, repository.getSpec())
+                .map(ClusterDirectory.Entry::members)
+                .orElse(Set.of());
     }
 
     @Override
@@ -87,10 +89,9 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
     @Override
     public Optional<Secret> credentials(SnapshotRepository repository) {
         Optional<String> name = credentialsName(repository);
-        Map<String, Optional<Secret>> watched =
-                secrets.of(ResourceID.fromResource(repository), name.map(Set::of).orElse(Set.of()));
-        return name.flatMap(watched::get)
-                .filter(secret -> !NamedSecrets.isMadeByOperator(secret));
+        Map<String, Optional<Secret>> watched = secrets.of(
+                ResourceID.fromResource(repository), name.map(Set::of).orElse(Set.of()));
+        return name.flatMap(watched::get).filter(secret -> !NamedSecrets.isMadeByOperator(secret));
     }
 
     private static Optional<String> credentialsName(SnapshotRepository repository) {

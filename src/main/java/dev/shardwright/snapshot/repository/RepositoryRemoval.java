@@ -45,7 +45,7 @@ final class RepositoryRemoval implements Workflow<SnapshotRepositoryStatus> {
         SnapshotRepository repository = run.resource();
         String name = Registration.name(repository);
         OwnRegistrations own = OwnRegistrations.of(repository);
-        new LastChange(run,  () -> references.cluster(repository))
+        new LastChange(run, () -> references.cluster(repository))
                 .attempt(() -> cluster.require(api -> own.remove(api, name)))
                 .ifPresent(why -> leftBehind.accept("the repository " + name + " may still be registered on "
                         + RepositoryReport.cluster(repository) + ": " + why));

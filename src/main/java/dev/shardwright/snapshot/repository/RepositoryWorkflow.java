@@ -250,7 +250,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             return new ReadCheck(cluster, found, run.resource().getSpec().external() != null)
                     .read(report().readSnapshot());
         } catch (FailedException e) {
-            throw notDurable.isEmpty() ? e : new FailedException(e.reason(), notDurable.get() + ". Now " + e.getMessage());
+            throw notDurable.isEmpty()
+                    ? e
+                    : new FailedException(e.reason(), notDurable.get() + ". Now " + e.getMessage());
         }
     }
 

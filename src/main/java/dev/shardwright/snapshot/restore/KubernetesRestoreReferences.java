@@ -80,8 +80,7 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
 
     @Override
     public boolean isClusterGone(Restore restore, Place place) {
-        return cluster(restore, place) instanceof LinkState.Unusable
-                && link.isDeleted(restore, place);
+        return cluster(restore, place) instanceof LinkState.Unusable && link.isDeleted(restore, place);
     }
 
     @Override

@@ -55,7 +55,7 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
         // The preflight check finds out whether the missing shards of a partial snapshot are needed, and whether
         // a lost one has come back.
         if (succeeded
-                .filter(c -> c.getStatus().equals("True") 
+                .filter(c -> c.getStatus().equals("True")
                         || SnapshotReason.Partial.isOf(c)
                         || SnapshotReason.SnapshotLost.isOf(c))
                 .isEmpty()) {

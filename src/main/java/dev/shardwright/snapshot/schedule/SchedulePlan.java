@@ -65,8 +65,8 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         if (deletion.isPresent() && !mayDelete) {
             notes.add("retention waits for the repository and deletes nothing until then");
         }
-        Optional<Instant> nextRun = runCron.filter(c -> !spec.suspend()).flatMap(c -> run.times()
-                .next(c, now));
+        Optional<Instant> nextRun =
+                runCron.filter(c -> !spec.suspend()).flatMap(c -> run.times().next(c, now));
         Optional<Instant> nextDrill = drillCron.flatMap(c -> drill.times().next(c, now));
         Optional<Instant> drillEnds = TemporaryCluster.unprepared(view)
                 .map(TemporaryCluster.Unprepared::until)

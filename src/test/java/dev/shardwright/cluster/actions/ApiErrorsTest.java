@@ -36,8 +36,8 @@ class ApiErrorsTest {
 
     @Test
     void longMessagesAreOneShortLine() {
-        String message =
-                ApiErrors.failure("Service x", error(422, "a\n b".repeat(1000) + ": the cause")).message();
+        String message = ApiErrors.failure("Service x", error(422, "a\n b".repeat(1000) + ": the cause"))
+                .message();
         assertThat(message).doesNotContain("\n").hasSizeLessThan(1000).endsWith(": the cause");
     }
 

@@ -245,7 +245,8 @@ class ElasticsearchChangesTest {
         ErrorResponse error = new ErrorResponse(400, "illegal_argument_exception", "archived", List.of(), List.of());
         fake.refused.put("drain", error);
         for (int i = 0; i < 25; i++) {
-            request(List.of(DRAIN.getFirst(), new ExcludeFromVoting("m-0"), new ElasticsearchStep.ForgetShutdown("id")));
+            request(List.of(
+                    DRAIN.getFirst(), new ExcludeFromVoting("m-0"), new ElasticsearchStep.ForgetShutdown("id")));
             time.advance(SECOND);
             assertThat(facts().stepFailure().orElseThrow().refusal()).contains(error);
         }

@@ -133,7 +133,8 @@ class ExitCauseTest {
     @Test
     void outputWithOnlyFramesLeadsToTheLog() {
         assertThat(message(1, "ode.java:331)\n\tat org.elasticsearch.node.Node.<init>(Node.java:191)\n\t... 11 more\n"))
-                .isEqualTo("Elasticsearch ended with exit code 1, and the end of its log does not say why. See " + LOGS);
+                .isEqualTo(
+                        "Elasticsearch ended with exit code 1, and the end of its log does not say why. See " + LOGS);
     }
 
     @ParameterizedTest
@@ -172,7 +173,8 @@ class ExitCauseTest {
                         .build())
                 .editMetadata()
                 .addToAnnotations(Labels.FILE + "heap.options", "-Xms48m\n-Xmx48m\n")
-                .addToAnnotations(Labels.FILE + "elasticsearch.yml", "\"http.port\": 9200\n\"index.number_of_replicas\": 0\n")
+                .addToAnnotations(
+                        Labels.FILE + "elasticsearch.yml", "\"http.port\": 9200\n\"index.number_of_replicas\": 0\n")
                 .endMetadata()
                 .build();
         new CacheTrimmer().apply(pod);

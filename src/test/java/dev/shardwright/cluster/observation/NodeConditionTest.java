@@ -84,9 +84,7 @@ class NodeConditionTest {
         Pod pod = pod().waiting("ImagePullBackOff", "Back-off pulling image \"elastic:nope\"", 0, null)
                 .build();
         assertCondition(
-                pod,
-                State.Failing,
-                "the image of container elasticsearch cannot be pulled: ImagePullBackOff" + PULL);
+                pod, State.Failing, "the image of container elasticsearch cannot be pulled: ImagePullBackOff" + PULL);
         assertThat(NodeCondition.everRan(pod)).isFalse();
     }
 
@@ -139,10 +137,7 @@ class NodeConditionTest {
                 .withMessage("the index [ancient] is too old")
                 .endTerminated()
                 .build());
-        assertCondition(
-                pod,
-                State.Joining,
-                "the index [ancient] is too old" + LOG);
+        assertCondition(pod, State.Joining, "the index [ancient] is too old" + LOG);
         assertThat(NodeCondition.hasFailingContainer(pod)).isTrue();
 
         PodCondition ready = new PodConditionBuilder()
@@ -195,14 +190,17 @@ class NodeConditionTest {
 
     @Test
     void pullErrorIsTheSameDuringItsBackOff() {
-        String error = "failed to pull and unpack image \"es:1\": failed to resolve reference \"es:1\": es:1: not found";
+        String error =
+                "failed to pull and unpack image \"es:1\": failed to resolve reference \"es:1\": es:1: not found";
         String message = "the image of container elasticsearch cannot be pulled: es:1: not found" + PULL;
         assertCondition(
-                pod().waiting("ErrImagePull", "rpc error: code = NotFound desc = " + error, 0, null).build(),
+                pod().waiting("ErrImagePull", "rpc error: code = NotFound desc = " + error, 0, null)
+                        .build(),
                 State.Failing,
                 message);
         assertCondition(
-                pod().waiting("ImagePullBackOff", "Back-off pulling image \"es:1\": ErrImagePull: " + error, 0, null).build(),
+                pod().waiting("ImagePullBackOff", "Back-off pulling image \"es:1\": ErrImagePull: " + error, 0, null)
+                        .build(),
                 State.Failing,
                 message);
     }
@@ -210,9 +208,7 @@ class NodeConditionTest {
     @Test
     void crashLoopWithoutATerminationMessageReportsTheBackOff() {
         assertCondition(
-                pod().waiting("CrashLoopBackOff", "back-off 10s", 1, null).build(),
-                State.Failing,
-                "back-off 10s");
+                pod().waiting("CrashLoopBackOff", "back-off 10s", 1, null).build(), State.Failing, "back-off 10s");
         assertCondition(
                 pod().waiting("CreateContainerConfigError", null, 0, null).build(),
                 State.Failing,
@@ -231,7 +227,8 @@ class NodeConditionTest {
         assertCondition(
                 pod,
                 State.Failing,
-                "container prepare: vm.max_map_count on Kubernetes node n1 is 65530" + LOG.replace("elasticsearch", "prepare"));
+                "container prepare: vm.max_map_count on Kubernetes node n1 is 65530"
+                        + LOG.replace("elasticsearch", "prepare"));
         assertThat(NodeCondition.everRan(pod)).as("Elasticsearch itself").isFalse();
         assertCondition(
                 pod().prepared(1, "the volume is not writable").build(),
@@ -265,14 +262,8 @@ class NodeConditionTest {
         String why =
                 "Elasticsearch needed more memory than its limit of 700Mi (OOMKilled). Increase the limit in nodePools[].resources, or reduce nodePools[].heap";
         String log = "ERROR: Elasticsearch died while starting up, with exit code 137";
-        assertCondition(
-                pod().limitedTo("700Mi").ended(137, "OOMKilled", log).build(),
-                State.Failing,
-                why);
-        assertCondition(
-                pod().limitedTo("700Mi").crashing(137, "OOMKilled", log).build(),
-                State.Failing,
-                why);
+        assertCondition(pod().limitedTo("700Mi").ended(137, "OOMKilled", log).build(), State.Failing, why);
+        assertCondition(pod().limitedTo("700Mi").crashing(137, "OOMKilled", log).build(), State.Failing, why);
     }
 
     private static String event(String level, String message, String more) {
@@ -296,9 +287,7 @@ class NodeConditionTest {
                         "")
                 + SHUTDOWN;
         assertCondition(
-                pod().crashing(78, "Error", log).build(),
-                State.Failing,
-                "a bootstrap check failed: " + CHECK + RAISE);
+                pod().crashing(78, "Error", log).build(), State.Failing, "a bootstrap check failed: " + CHECK + RAISE);
     }
 
     /** Kubernetes has only the last 2,048 bytes. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.util.List;
@@ -23,8 +23,8 @@ class FailedStepTest {
     private static Scene refusing(Scene scene, ElasticsearchStep step, String reason) {
         ErrorResponse error = new ErrorResponse(400, "illegal_argument_exception", reason, List.of(), List.of());
         StepFailure failure = new StepFailure(step, "It failed: " + reason, Fixtures.NOW, Optional.of(error));
-        return scene.facts(
-                new ElasticsearchFacts(scene.observe().elasticsearch().known(), Optional.empty(), Optional.of(failure)));
+        return scene.facts(new ElasticsearchFacts(
+                scene.observe().elasticsearch().known(), Optional.empty(), Optional.of(failure)));
     }
 
     private static Scene shrinking() {

@@ -119,7 +119,8 @@ class ImageRuleTest {
     void imageThatWentAheadIsNamedWhenItIsTakenBack() {
         assertThat(change("8.19.20", "r/es:own-2", "8.19.20", "r/es:own-1").problems())
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.message()).contains("cannot go back to 8.19.20", "spec.image"));
+                .satisfies(
+                        problem -> assertThat(problem.message()).contains("cannot go back to 8.19.20", "spec.image"));
     }
 
     @Test

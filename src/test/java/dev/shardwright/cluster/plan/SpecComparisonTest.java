@@ -52,7 +52,8 @@ class SpecComparisonTest {
                 green.votes(),
                 green.health(),
                 Optional.empty());
-        Plan plan = Planner.plan(cluster, World.settled(cluster).facts(Fixtures.facts(known)).observe(), Fixtures.NOW);
+        Plan plan = Planner.plan(
+                cluster, World.settled(cluster).facts(Fixtures.facts(known)).observe(), Fixtures.NOW);
         assertThat(plan.mayAct()).as("a difference blocks no change").isTrue();
         return SpecComparison.of(cluster, plan);
     }
@@ -175,7 +176,6 @@ class SpecComparisonTest {
                           node.attr: {big: 10000000000.5, host: "${HOST}", rack: a, list: [1, true], none: {}}
                           http.cors.enabled: true
                           xpack.security.authc.realms.ldap.a.bind_dn: hidden
-                        """))
-                .isEmpty();
+                        """)).isEmpty();
     }
 }

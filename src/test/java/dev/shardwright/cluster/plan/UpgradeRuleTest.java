@@ -80,8 +80,8 @@ class UpgradeRuleTest {
     })
     void clusterSettingThatIsOrWouldBeArchivedIsNamedWithTheCommand(String setting, String removed) {
         UpgradeFacts none = Fixtures.upgradeFacts();
-        UpgradeFacts facts =
-                new UpgradeFacts(List.of(), none.capacity(), none.deprecations(), Set.of(setting, "search.max_buckets"));
+        UpgradeFacts facts = new UpgradeFacts(
+                List.of(), none.capacity(), none.deprecations(), Set.of(setting, "search.max_buckets"));
         assertThat(obstacle(plan(facts)))
                 .contains(setting, "PUT /_cluster/settings {\"persistent\": {\"" + removed + "\": null}")
                 .doesNotContain("max_buckets");

@@ -69,7 +69,8 @@ class UnverifiableCertificateTest {
                                 SERVER,
                                 TEAM.certificate(),
                                 ROOT.renews(ROOT, PAST).certificate())),
-                Arguments.of("not a certificate authority", issuer(Extension.basicConstraints, new BasicConstraints(false))),
+                Arguments.of(
+                        "not a certificate authority", issuer(Extension.basicConstraints, new BasicConstraints(false))),
                 Arguments.of("keyCertSign", issuer(Extension.keyUsage, new KeyUsage(KeyUsage.digitalSignature))),
                 Arguments.of("serverAuth", issuer(Extension.extendedKeyUsage, forClients)),
                 Arguments.of(
@@ -227,7 +228,9 @@ class UnverifiableCertificateTest {
         assertWarns(
                 supply(OWN_AUTHORITY, TEAM.secret(OTHER)), ConditionReason.CertificateNotVerifiable, "does not verify");
 
-        assertThat(supply(OWN_AUTHORITY, ROOT.issues("next", "EC", END, Map.of()).secret(OTHER))
+        assertThat(supply(
+                                OWN_AUTHORITY,
+                                ROOT.issues("next", "EC", END, Map.of()).secret(OTHER))
                         .rotating())
                 .isTrue();
     }

@@ -36,13 +36,17 @@ class CauseFirstTest {
                 .away("es-master-0")
                 .pod("es-data-1", pod -> pod.crashing(1, "Error", "the index is too old"));
         assertThat(stalled(scene)).startsWith("True NodesFailing: es-data-1: the index is too old. ");
-        assertThat(text(Reports.of(scene), "Ready")).startsWith("False NodesMissing: es-data-1: the index is too old. ");
+        assertThat(text(Reports.of(scene), "Ready"))
+                .startsWith("False NodesMissing: es-data-1: the index is too old. ");
     }
 
     @Test
     void schedulerIsQuotedWithoutItsPreemption() {
-        Scene scene = scene().pod("es-data-1", pod -> pod.unschedulable("0/3 nodes are available: 3 Insufficient cpu. no"
-                + " new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful."));
+        Scene scene = scene().pod(
+                        "es-data-1",
+                        pod -> pod.unschedulable(
+                                "0/3 nodes are available: 3 Insufficient cpu. no"
+                                        + " new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful."));
         assertThat(stalled(scene))
                 .endsWith(": es-data-1: no Kubernetes node fits: 0/3 nodes are available: 3 Insufficient cpu. Add a"
                         + " host, or lower the requests in nodePools[].resources");
@@ -50,7 +54,8 @@ class CauseFirstTest {
 
     @Test
     void replicaThatHasFailedNamesItsErrorAndTheRuleToIgnore() {
-        Scene scene = scene().changed().answers(a -> a.shards("logs/0: es-data-0 -").explains(FAILED));
+        Scene scene =
+                scene().changed().answers(a -> a.shards("logs/0: es-data-0 -").explains(FAILED));
         assertThat(stalled(scene))
                 .startsWith("True ShardsNotAllocated: logs[0] cannot start: " + STOP_WORDS + ". ")
                 .contains("ignoreRules: [ClusterNotHealthy]")
@@ -78,14 +83,16 @@ class CauseFirstTest {
 
     @Test
     void primaryThatHasFailedNamesItsError() {
-        Scene scene = scene().answers(a -> a.shards("logs/0: - -").health(Status.RED).explains(FAILED));
+        Scene scene =
+                scene().answers(a -> a.shards("logs/0: - -").health(Status.RED).explains(FAILED));
         assertThat(stalled(scene)).startsWith("True ShardsNotAllocated: logs[0] cannot start: " + STOP_WORDS);
         assertThat(text(Reports.of(scene), "Ready")).startsWith("False HealthRed: red: logs[0] cannot start");
     }
 
     @Test
     void yellowWithOneNodeSaysWhy() {
-        Scene scene = Scene.running("all 1 master,data").answers(a -> a.shards("logs/0: es-all-0 -").health(Status.YELLOW));
+        Scene scene = Scene.running("all 1 master,data")
+                .answers(a -> a.shards("logs/0: es-all-0 -").health(Status.YELLOW));
         assertThat(text(Reports.of(scene), "Ready"))
                 .isEqualTo("True AllNodesReady: the node is in the cluster; yellow: all data is available, but 1"
                         + " replica is not assigned, because a replica needs a second data node");

@@ -50,7 +50,8 @@ class PlannedChangeTest {
         next(one());
         assertThat(next(one().changed().pod("es-all-0", pod -> pod.ready().leaving())))
                 .startsWith("False NodesMissing: planned change: es-all-0: stopping");
-        next(one().changed().pod("es-all-0", pod -> pod.ended(143, "Error", null).leaving()));
+        next(one().changed()
+                .pod("es-all-0", pod -> pod.ended(143, "Error", null).leaving()));
         assertThat(next(silent(one().podless("es-all-0"), FailureKind.NO_ENDPOINT)))
                 .isEqualTo("False PlannedDowntime: planned change: es-all-0: no pod yet; meanwhile, the cluster does"
                         + " not answer");

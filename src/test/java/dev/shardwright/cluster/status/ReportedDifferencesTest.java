@@ -39,7 +39,8 @@ class ReportedDifferencesTest {
                 new ElasticsearchStep.Drain(Set.of("es-data-1")),
                 "unknown setting [archived.a]",
                 NOW,
-                Optional.of(new ErrorResponse(400, "illegal_argument_exception", "[archived.a]", List.of(), List.of())));
+                Optional.of(
+                        new ErrorResponse(400, "illegal_argument_exception", "[archived.a]", List.of(), List.of())));
         scene.facts(new ElasticsearchFacts(
                 scene.observe().elasticsearch().known(), Optional.empty(), Optional.of(failure)));
         assertThat(stalled(scene)).startsWith("True RequestRefused: unknown setting [archived.a]. Remove");

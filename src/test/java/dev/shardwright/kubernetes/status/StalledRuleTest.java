@@ -40,12 +40,17 @@ class StalledRuleTest {
     }
 
     private List<Condition> derive(
-            CustomResource<?, ? extends HasConditions> resource, int minutes, String type, String status, String reason) {
+            CustomResource<?, ? extends HasConditions> resource,
+            int minutes,
+            String type,
+            String status,
+            String reason) {
         Instant now = NOON.plusSeconds(60L * minutes);
-        List<Condition> all =
-                StalledRule.with(resource, now, List.of(Conditions.of(resource, now, type, status, () -> reason, "why")));
+        List<Condition> all = StalledRule.with(
+                resource, now, List.of(Conditions.of(resource, now, type, status, () -> reason, "why")));
         ConditionEvents.of(resource, all)
-                .forEach(event -> events.add(event.type() + " " + event.condition().getReason()));
+                .forEach(event ->
+                        events.add(event.type() + " " + event.condition().getReason()));
         return all;
     }
 

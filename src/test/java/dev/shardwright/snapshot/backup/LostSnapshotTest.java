@@ -64,7 +64,8 @@ class LostSnapshotTest {
         FakeSnapshot taken = cluster.snapshots.remove(SnapshotWorld.NAME);
         check("True", "Verified");
         assertThat(state()).isEqualTo("False SnapshotLost");
-        assertThat(Conditions.find(world.resource, "Succeeded").orElseThrow().getMessage()).contains("no longer has", SnapshotWorld.NAME);
+        assertThat(Conditions.find(world.resource, "Succeeded").orElseThrow().getMessage())
+                .contains("no longer has", SnapshotWorld.NAME);
         assertThat(Conditions.isTrue(world.resource, "Stalled")).isTrue();
 
         cluster.snapshots.put(SnapshotWorld.NAME, taken);

@@ -422,8 +422,7 @@ class SnapshotWorkflowTest {
             case "gone" -> world.repository = Optional.empty();
             case "read-only" -> world.repository = Optional.of(SnapshotWorld.repository(true, "True"));
             case "not ready" -> world.repository = Optional.of(SnapshotWorld.repository(false, "Unknown"));
-            case "site" ->
-                world.clusterLookup = new LinkState.Unusable(SnapshotReason.SecretMissing, "no Secret");
+            case "site" -> world.clusterLookup = new LinkState.Unusable(SnapshotReason.SecretMissing, "no Secret");
             default -> world.changing = Optional.of("es-1 is restarted");
         }
     }

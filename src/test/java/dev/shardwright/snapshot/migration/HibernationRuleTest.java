@@ -25,8 +25,10 @@ class HibernationRuleTest {
 
     @Test
     void waitForItsOwnResourcesIsReportedAsHibernation() {
-        assertThat(reported(SnapshotReason.RepositoryNotReady, HIBERNATED)).contains(ConnectionReason.ClusterHibernated);
-        assertThat(reported(SnapshotReason.RepositoryNotReady, Migrations.TARGET)).isEmpty();
+        assertThat(reported(SnapshotReason.RepositoryNotReady, HIBERNATED))
+                .contains(ConnectionReason.ClusterHibernated);
+        assertThat(reported(SnapshotReason.RepositoryNotReady, Migrations.TARGET))
+                .isEmpty();
         assertThat(reported(SnapshotReason.InvalidSpec, HIBERNATED)).isEmpty();
     }
 

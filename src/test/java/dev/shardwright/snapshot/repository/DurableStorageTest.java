@@ -103,7 +103,8 @@ class DurableStorageTest {
     @Test
     void everyNodeThatUsesRepositoriesCountsAndNoOther() {
         List<String> nodes = List.copyOf(world.members);
-        world.pods = List.of(pod(nodes.getFirst(), "a", "shared"), pod(nodes.getLast(), "a", "shared"), pod("x", "a", "tmp"));
+        world.pods = List.of(
+                pod(nodes.getFirst(), "a", "shared"), pod(nodes.getLast(), "a", "shared"), pod("x", "a", "tmp"));
         check("fs: {location: /shared}");
         assertThat(state()).isEqualTo("True Verified");
 
@@ -126,11 +127,14 @@ class DurableStorageTest {
 
         world.changing = Optional.empty();
         world.refused = "newestSnapshots";
-        world.refusal = "The repository has been disabled because its contents were found not to match its expected state";
+        world.refusal =
+                "The repository has been disabled because its contents were found not to match its expected state";
         world.reconcile();
 
         assertThat(state()).isEqualTo("False RepositoryDisabled");
-        assertThat(world.ready().getMessage()).startsWith("/tmp/backup is on the emptyDir").contains("DELETE /_snapshot/r");
+        assertThat(world.ready().getMessage())
+                .startsWith("/tmp/backup is on the emptyDir")
+                .contains("DELETE /_snapshot/r");
         assertThat(RepositoryReadiness.blocker(world.resource)).isPresent();
     }
 
@@ -147,7 +151,8 @@ class DurableStorageTest {
     }
 
     private void check(String spec) {
-        world.resource.setSpec(Serialization.unmarshal("clusterRef: {name: es}\n" + spec, SnapshotRepositorySpec.class));
+        world.resource.setSpec(
+                Serialization.unmarshal("clusterRef: {name: es}\n" + spec, SnapshotRepositorySpec.class));
         world.reconcile();
     }
 
@@ -156,7 +161,8 @@ class DurableStorageTest {
     }
 
     private void startPods(String start) {
-        world.pods = world.members.stream().map(node -> pod(node, start, "shared")).toList();
+        world.pods =
+                world.members.stream().map(node -> pod(node, start, "shared")).toList();
     }
 
     private static Pod pod(String node, String start, String sharedVolume) {

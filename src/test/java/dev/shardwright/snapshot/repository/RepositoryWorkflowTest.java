@@ -487,8 +487,7 @@ class RepositoryWorkflowTest {
             case "keys" ->
                 world.spec(repo("r")
                         .s3(bucket(null, null, null, new S3Credentials(S3Credentials.Type.Static, "k", null))));
-            case "site" ->
-                world.clusterLookup = new LinkState.Unusable(ConnectionReason.ClusterNotFormed, "not yet");
+            case "site" -> world.clusterLookup = new LinkState.Unusable(ConnectionReason.ClusterNotFormed, "not yet");
             default -> {
                 world.spec(repo("r").s3(bucket(null, null, null, null)));
                 world.others.add(
@@ -517,8 +516,7 @@ class RepositoryWorkflowTest {
         ready();
         world.silent = silent;
         if (silent.isEmpty()) {
-            world.clusterLookup =
-                    new LinkState.Unusable(ConnectionReason.ClusterMissing, "it does not exist");
+            world.clusterLookup = new LinkState.Unusable(ConnectionReason.ClusterMissing, "it does not exist");
         }
         assertThat(world.delete()).isTrue();
         assertThat(world.instant()).isEqualTo(Repositories.NOON.plusSeconds(seconds));

@@ -56,7 +56,9 @@ class WaitingScheduleTest {
         scene.settled("2026-11-09T08:15:00Z");
         SchedulePlan afterRestartOfOperator = scene.settled("2026-11-09T08:16:00Z");
 
-        assertThat(afterRestartOfOperator.change().map(c -> c.object().getMetadata().getName()))
+        assertThat(afterRestartOfOperator
+                        .change()
+                        .map(c -> c.object().getMetadata().getName()))
                 .contains("nightly-20261109-081500");
         assertThat(afterRestartOfOperator.status().lastMissed()).isNull();
         assertThat(conditions()).containsExactly("Ready=True Scheduled", "Protected=True LastRunSucceeded");
@@ -89,6 +91,8 @@ class WaitingScheduleTest {
 
         scene.settled("2026-11-01T12:00:00Z");
         scene.settled("2026-11-01T14:00:00Z");
-        assertThat(conditions()).contains("Reconciling=True RepositoryNotReady").noneMatch(c -> c.startsWith("Stalled"));
+        assertThat(conditions())
+                .contains("Reconciling=True RepositoryNotReady")
+                .noneMatch(c -> c.startsWith("Stalled"));
     }
 }
