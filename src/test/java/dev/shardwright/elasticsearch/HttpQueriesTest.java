@@ -14,6 +14,7 @@ import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,7 +151,8 @@ class HttpQueriesTest extends OneServerTest {
     @Test
     void parsesShutdowns() {
         assertThat(answer(DetailAnswers.SHUTDOWNS, HttpElasticsearch::shutdowns))
-                .isEqualTo(new Shutdowns.Registered(List.of(new Shutdowns.Entry("vcePIDiyS0u", "restart", "by hand"))));
+                .isEqualTo(new Shutdowns.Registered(List.of(new Shutdowns.Entry(
+                        "vcePIDiyS0u", "restart", "by hand", Instant.ofEpochMilli(1624406108685L), false))));
         assertThat(answer("{\"nodes\":[]}", HttpElasticsearch::shutdowns))
                 .isEqualTo(new Shutdowns.Registered(List.of()));
     }

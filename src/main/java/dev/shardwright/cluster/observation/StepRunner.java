@@ -108,6 +108,7 @@ final class StepRunner {
             case ElasticsearchStep.ExcludeFromVoting exclusion -> "Excluding from voting: " + exclusion.node();
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
             case ElasticsearchStep.RegisterRestart restart -> "Registering a restart";
+            case ElasticsearchStep.RegisterRemoval removal -> "Registering a removal";
             case ElasticsearchStep.ForgetShutdown forget -> "Removing the registration of a restart";
         };
     }

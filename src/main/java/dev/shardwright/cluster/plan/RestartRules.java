@@ -232,6 +232,7 @@ final class RestartRules {
         }
         return switch (s.details().shutdowns()) {
             case Shutdowns.Unsupported() -> Optional.empty();
+            case Shutdowns.Blocked() -> Optional.of("its restart cannot be registered, because the cluster is read-only");
             case Shutdowns.Registered(var entries) ->
                 entries.stream().anyMatch(e -> ShutdownPlanner.isOurs(e) && isOf(e, node))
                         ? Optional.empty()

@@ -22,10 +22,7 @@ final class ShutdownPlanner {
     }
 
     static Stream<Shutdowns.Entry> registrations(ElasticsearchFacts.Details details) {
-        return switch (details.shutdowns()) {
-            case Shutdowns.Unsupported() -> Stream.empty();
-            case Shutdowns.Registered(var entries) -> entries.stream();
-        };
+        return details.shutdowns() instanceof Shutdowns.Registered(var entries) ? entries.stream() : Stream.empty();
     }
 
     /** The registrations that the operator created. Call this only when the facts are known. */

@@ -8,7 +8,6 @@ import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Fallible;
 import dev.shardwright.elasticsearch.answer.FlatSettings;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
-import dev.shardwright.elasticsearch.answer.StrictJson;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.ClusterState;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -214,21 +212,6 @@ public final class ClusterJson {
                 });
             }
             return copies;
-        }
-    }
-
-    /** A server without the API handles this as a request about a node with the name "shutdown". */
-    record ShutdownRecords(@JsonProperty("_nodes") Optional<ResponseCount> asked, JsonNode nodes) {
-        record Entry(String nodeId, String type, Optional<String> reason) {}
-
-        Shutdowns shutdowns() {
-            if (asked.isPresent() && nodes.isObject()) {
-                return new Shutdowns.Unsupported();
-            }
-            return new Shutdowns.Registered(StrictJson.listOf(Entry.class).convert(nodes).stream()
-                    .map(entry -> new Shutdowns.Entry(
-                            entry.nodeId, entry.type.toLowerCase(Locale.ROOT), entry.reason.orElse("")))
-                    .toList());
         }
     }
 

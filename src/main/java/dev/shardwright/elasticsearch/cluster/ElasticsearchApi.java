@@ -70,6 +70,9 @@ public interface ElasticsearchApi {
     /** Registers that a node is about to restart, so that Elasticsearch waits before it allocates its shards again. */
     Reply<Outcome<Done>> registerRestart(String nodeId, String reason);
 
+    /** Registers that a node leaves for good, so that its shards and tasks move and its tier no longer counts it. */
+    Reply<Outcome<Done>> registerRemoval(String nodeId, String reason);
+
     /** Removes the shutdown record of a node, if there is one. */
     Reply<Outcome<Done>> forgetShutdown(String nodeId);
 

@@ -82,7 +82,14 @@ public sealed interface ElasticsearchStep {
         }
     }
 
-    /** Removes the registration of a restart. */
+    record RegisterRemoval(String nodeId, String reason) implements ElasticsearchStep {
+        @Override
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
+            return api.registerRemoval(nodeId, reason);
+        }
+    }
+
+    /** Removes the registration of a restart or of a removal. */
     record ForgetShutdown(String nodeId) implements ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {

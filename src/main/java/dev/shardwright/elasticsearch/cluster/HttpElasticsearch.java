@@ -3,7 +3,6 @@ package dev.shardwright.elasticsearch.cluster;
 import co.elastic.clients.elasticsearch.cluster.DeleteVotingConfigExclusionsRequest;
 import co.elastic.clients.elasticsearch.cluster.PostVotingConfigExclusionsRequest;
 import co.elastic.clients.elasticsearch.nodes.ReloadSecureSettingsRequest;
-import co.elastic.clients.elasticsearch.shutdown.Type;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -244,13 +243,9 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                 ExplanationJson::meaning));
     }
 
-    /** Older versions refuse all parameters here. */
     @Override
     public Reply<Shutdowns> shutdowns() {
-        return client.ask(Request.get(
-                        "/_nodes/shutdown", ClusterJson.ShutdownRecords.class, ClusterJson.ShutdownRecords::shutdowns)
-                .accepting(error ->
-                        error.isNoSuchRequest() ? Optional.of(new Shutdowns.Unsupported()) : Optional.empty()));
+        return client.ask(ShutdownRequests.list());
     }
 
     @Override
@@ -301,18 +296,17 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
 
     @Override
     public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
-        return change(Request.confirmed(Map.of(), es -> es.shutdown()
-                .putNode(node ->
-                        node.nodeId(nodeId).type(Type.Restart).reason(reason).allocationDelay("10m"))
-                .acknowledged()));
+        return change(ShutdownRequests.restart(nodeId, reason));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> registerRemoval(String nodeId, String reason) {
+        return change(ShutdownRequests.removal(nodeId, reason));
     }
 
     @Override
     public Reply<Outcome<Done>> forgetShutdown(String nodeId) {
-        return change(Request.confirmed(Map.of(), es -> es.shutdown()
-                        .deleteNode(node -> node.nodeId(nodeId))
-                        .acknowledged())
-                .whenMissing("resource_not_found_exception", new Done()));
+        return change(ShutdownRequests.forget(nodeId));
     }
 
     private Reply<Outcome<Done>> change(Request<Done> request) {

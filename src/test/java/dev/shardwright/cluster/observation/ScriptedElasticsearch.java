@@ -182,6 +182,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
+    public Reply<Outcome<Done>> registerRemoval(String nodeId, String reason) {
+        return change("registerRemoval", () -> {});
+    }
+
+    @Override
     public Reply<Outcome<Done>> forgetShutdown(String nodeId) {
         return change("forget", () -> {});
     }

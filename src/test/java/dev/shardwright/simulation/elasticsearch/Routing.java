@@ -30,6 +30,7 @@ public final class Routing {
     private final List<Index> indices = new ArrayList<>();
     private final List<Shard> shards = new ArrayList<>();
     private final Map<String, Shutdowns.Entry> shutdowns = new LinkedHashMap<>(); // by node id
+    private final Registrations registrations = new Registrations(shutdowns);
     private int allocations;
 
     Routing(VirtualClock clock, SeededRandom random, Trace trace, SimElasticsearch cluster) {
@@ -66,6 +67,10 @@ public final class Routing {
     /** The registered node shutdowns, by node id. */
     public Map<String, Shutdowns.Entry> shutdowns() {
         return shutdowns;
+    }
+
+    public Registrations registrations() {
+        return registrations;
     }
 
     /** Marks the copies of a node that has left as unassigned, and promotes replicas. */

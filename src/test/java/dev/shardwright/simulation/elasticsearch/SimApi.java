@@ -172,10 +172,7 @@ public final class SimApi implements ElasticsearchApi {
 
     @Override
     public Reply<Shutdowns> shutdowns() {
-        return ask(() -> knowsShutdowns
-                ? new Shutdowns.Registered(
-                        List.copyOf(cluster.routing().shutdowns().values()))
-                : new Shutdowns.Unsupported());
+        return ask(() -> knowsShutdowns ? cluster.routing().registrations().read() : new Shutdowns.Unsupported());
     }
 
     @Override
@@ -225,20 +222,23 @@ public final class SimApi implements ElasticsearchApi {
 
     @Override
     public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
-        return change("register restart of " + nodeId, () -> {
-            if (knowsShutdowns) {
-                cluster.routing().shutdowns().put(nodeId, new Shutdowns.Entry(nodeId, "restart", reason));
-            }
-            return knowsShutdowns;
-        });
+        return change("register restart of " + nodeId, () -> register(nodeId, "restart", reason));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> registerRemoval(String nodeId, String reason) {
+        return change("register removal of " + nodeId, () -> register(nodeId, "remove", reason));
+    }
+
+    private boolean register(String nodeId, String type, String reason) {
+        return knowsShutdowns && cluster.routing().registrations().put(nodeId, type, reason);
     }
 
     @Override
     public Reply<Outcome<Done>> forgetShutdown(String nodeId) {
-        return change("forget shutdown of " + nodeId, () -> {
-            cluster.routing().shutdowns().remove(nodeId);
-            return true;
-        });
+        return change(
+                "forget shutdown of " + nodeId,
+                () -> cluster.routing().registrations().remove(nodeId));
     }
 
     @Override
