@@ -6,7 +6,8 @@ options=(--config /mnt/shardwright/probe-user/curl)
 # The pod has this directory only if the node asks clients for a certificate.
 client=/usr/share/elasticsearch/config/client-certificate
 [ ! -f "$client"/tls.crt ] || options+=(--cert "$client"/tls.crt --key "$client"/tls.key)
+# A proxy in the environment of the pod must not get the request.
 # The request never leaves the pod, so the certificate's name is not checked; the password stays out of the command line.
-answer=$(curl --silent --show-error --fail --max-time 4 --insecure "${options[@]}" \
+answer=$(curl --silent --show-error --fail --max-time 4 --insecure --noproxy '*' "${options[@]}" \
   "$scheme://127.0.0.1:9200/_cluster/state/master_node?local=true&filter_path=master_node")
 [[ $answer == *'"master_node":"'* ]]

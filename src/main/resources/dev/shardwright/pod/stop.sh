@@ -4,49 +4,28 @@
 # Kubernetes removes a pod from its Services while it stops the pod, and proxies learn this later. So a node that may get
 # requests goes on serving them for a delay. The hook of the podTemplate runs during that time.
 #
-# Kubernetes sends SIGTERM to the launcher of Elasticsearch. The launcher passes it on only after the server has reported
-# its start, and newer versions report it when the readiness port opens for the first time. So a node that has never been
-# ready would run until it is killed. This script sends SIGTERM to such a server, and leaves all others to the launcher.
+# After the hook, Kubernetes sends SIGTERM to the launcher of Elasticsearch. Newer launchers pass it on only if the node has
+# been ready once. So a job of this script sends SIGTERM to a server that does not stop.
+#
+# The server is known only by its ports. The names of its threads and classes change with Elasticsearch and with Java.
 shopt -s nullglob
 
 revision=/mnt/shardwright/revision
-read -r delay service signalled <"$revision"/stop.options
+http=9200
+transport=9300
+read -r delay service _ <"$revision"/stop.options
 
-# Sets pid to the server of this container. The processes of other containers can be visible too.
-find_server() {
-  local process argument
-  for process in /proc/[0-9]*; do
-    [ "$process"/ns/mnt -ef /proc/self/ns/mnt ] || continue
-    while IFS= read -r -d '' argument; do
-      if [ "$argument" = org.elasticsearch.server/org.elasticsearch.bootstrap.Elasticsearch ]; then
-        pid=${process##*/}
-        return 0
-      fi
-    done <"$process"/cmdline
-  done
-  return 1
-}
-
-# After its report, the server starts the thread elasticsearch-cli-monitor-thread. Linux has 15 characters for the name.
-listens_to_launcher() {
-  local thread name
-  for thread in /proc/"$pid"/task/*; do
-    read -r name <"$thread"/comm || continue
-    [ "$name" != elasticsearch-c ] || return 0
-  done
-  return 1
-}
-
-stop_unless_it_listens() {
-  listens_to_launcher || kill -TERM "$pid"
+# Prints the inodes of the sockets that listen on a port.
+listeners() {
+  local port inode
+  printf -v port %04X "$1"
+  grep -hsE ":$port [0-9A-F]+:0000 0A " /proc/net/tcp /proc/net/tcp6 |
+    while read -r _ _ _ _ _ _ _ _ _ inode _; do echo "socket:[$inode]"; done
 }
 
 # The readiness port does not show this: a registered restart closes it while the pod is still in the Service.
 may_get_requests() {
-  grep -qsE ':23F0 [0-9A-F]+:0000 0A ' /proc/net/tcp /proc/net/tcp6 || return 1 # listens on port 9200
-  if [ "$signalled" = server ] && find_server && ! listens_to_launcher; then
-    return 1
-  fi
+  [ -n "$(listeners "$http")" ] || return 1
   [ -f "$revision"/ready.sh ] || return 0
   bash "$revision"/ready.sh
   [ $? -ne 1 ] # 1 means no master; other codes are errors of the request
@@ -55,6 +34,21 @@ may_get_requests() {
 # The Service is deleted with the cluster. If DNS fails, the name of the API server is not found either.
 service_is_gone() {
   ! getent hosts "$service" && getent hosts kubernetes.default && ! getent hosts "$service"
+}
+
+# Sends SIGTERM to the process that has one of these sockets. A server without any is at the beginning of its start and
+# cannot be told from other processes, so all get the signal. The processes of other containers can be visible too.
+terminate() {
+  local process files
+  for process in /proc/[0-9]*; do
+    [ "$process"/ns/mnt -ef /proc/self/ns/mnt ] || continue
+    [ "${process##*/}" != "$BASHPID" ] || continue
+    if [ -n "$1" ]; then
+      files=$(ls -l "$process"/fd)
+      grep -qF -e "$1" <<<"$files" || continue
+    fi
+    kill -TERM "${process##*/}"
+  done
 }
 
 timer=
@@ -76,17 +70,12 @@ if [ -n "$timer" ]; then
   wait "$timer"
   kill "$watcher"
 fi
-[ "$signalled" = server ] || exit "$status"
-if find_server; then
-  stop_unless_it_listens
-else
-  # The launcher may be about to start the server. The hook does not wait for that; this job ends with the container.
-  for _ in {1..60}; do
-    sleep 1
-    if find_server; then
-      stop_unless_it_listens
-      break
-    fi
-  done &
-fi
+
+# The launcher gets the first seconds, because it reports an error if the server stops without it. A server that is stopping
+# ignores a second signal. The job repeats, because the launcher may be about to start the server. It ends with the container.
+sockets=$(listeners "$http" && listeners "$transport")
+for _ in {1..30}; do
+  sleep 2
+  terminate "$sockets"
+done &
 exit "$status"

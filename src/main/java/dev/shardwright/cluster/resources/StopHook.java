@@ -4,7 +4,6 @@ import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Lifecycle;
@@ -35,11 +34,10 @@ final class StopHook {
         return SHUTDOWN_SECONDS + delayInSpec(cluster).orElse(DEFAULT_DELAY_SECONDS);
     }
 
-    /** What the script reads: the delay, the Service of the clients, and the process that needs SIGTERM. */
+    /** What the script reads: the delay and the Service of the clients. */
     static String options(ElasticCluster cluster, NodePool pool) {
         return delaySeconds(cluster, pool) + " "
-                + Names.httpService(cluster.getMetadata().getName()) + " "
-                + (launcherMayIgnoreSignal(cluster.getSpec().version()) ? "server" : "launcher") + "\n";
+                + Names.httpService(cluster.getMetadata().getName()) + "\n";
     }
 
     /** Why the grace period of a podTemplate does not fit the delay in the spec; empty if it does. */
@@ -62,14 +60,6 @@ final class StopHook {
 
     private static Optional<Integer> delayInSpec(ElasticCluster cluster) {
         return Optional.ofNullable(cluster.getSpec().update().stopDelaySeconds());
-    }
-
-    /**
-     * 8.19.21 and 9.5.3 do, and 8.15.0 and 8.19.0 do not. Patches of the minor versions between them are not known, and
-     * the script sends no signal where it is not needed.
-     */
-    private static boolean launcherMayIgnoreSignal(String version) {
-        return ElasticVersion.parse(version).map(v -> v.atLeast(8, 15)).orElse(true);
     }
 
     /**

@@ -25,33 +25,26 @@ class StopHookTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"8.15.0", "8.19.0", "8.19.21", "9.5.3"})
-    void versionsWhoseLauncherMayWaitForReadinessHaveTheHook(String version) {
+    @ValueSource(strings = {"7.17.29", "8.5.0", "8.19.21", "9.5.3"})
+    void allVersionsHaveTheHook(String version) {
         RenderedPod pod = RenderedPod.of(version, "");
         assertThat(pod.file("stop.sh")).isPresent();
+        assertThat(pod.file("stop.options")).contains("15 es-http\n");
         assertThat(command(pod.elasticsearch().getLifecycle())).containsExactly("bash", SCRIPT);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"7.17.29", "8.5.0", "8.11.3"})
-    void earlierVersionsOnlyWait(String version) {
-        RenderedPod pod = RenderedPod.of(version, "");
-        assertThat(command(pod.elasticsearch().getLifecycle())).containsExactly("bash", SCRIPT);
-        assertThat(pod.file("stop.options")).contains("15 es-http launcher\n");
     }
 
     @ParameterizedTest
     @CsvSource({"0, 120", "200, 320"})
     void gracePeriodCoversTheDelay(int delay, long grace) {
         RenderedPod pod = RenderedPod.of("9.5.3", "", "update: {stopDelaySeconds: " + delay + "}", OptionalInt.empty());
-        assertThat(pod.file("stop.options")).contains(delay + " es-http server\n");
+        assertThat(pod.file("stop.options")).contains(delay + " es-http\n");
         assertThat(pod.template().getSpec().getTerminationGracePeriodSeconds()).isEqualTo(grace);
     }
 
     @Test
     void defaultDelayLeavesHalfOfAShortGracePeriodToElasticsearch() {
         RenderedPod pod = RenderedPod.of("9.5.3", "podTemplate: {spec: {terminationGracePeriodSeconds: 10}}");
-        assertThat(pod.file("stop.options")).contains("5 es-http server\n");
+        assertThat(pod.file("stop.options")).contains("5 es-http\n");
     }
 
     @Test

@@ -3,11 +3,16 @@ package dev.shardwright.cluster.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,14 +20,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the real script against real JVMs. Its /proc is a folder that has only the processes of the test. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the scripts of the pods need the tools of Linux")
 @Timeout(120)
 class StopScriptTest {
-    private static final String SERVER = "org.elasticsearch.server/org.elasticsearch.bootstrap.Elasticsearch";
-    private static final String MONITOR = "elasticsearch-cli-monitor-thread";
-    private static final String WORKER = "elasticsearch[es-0][generic][T#1]";
     private static final int TERMINATED = 143;
 
     @TempDir
@@ -30,25 +34,17 @@ class StopScriptTest {
 
     private Path proc;
     private ScriptInFolder script;
-    private final List<Process> started = new ArrayList<>();
+    private final Map<Process, Integer> ports = new HashMap<>();
 
-    /** Has a thread with the name in its first argument, and ends with 0 when its input is closed. */
+    /** Opens a port and prints it. It ends with 0 when its input is closed. Its names are not those of Elasticsearch. */
     static final class Jvm {
         private Jvm() {}
 
-        public static void main(String[] arguments) throws IOException, InterruptedException {
-            CountDownLatch named = new CountDownLatch(1);
-            Thread.ofPlatform().daemon().name(arguments[0]).start(() -> {
-                named.countDown();
-                try {
-                    new CountDownLatch(1).await();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
-            });
-            named.await();
-            System.out.println();
-            System.exit(System.in.read() + 1);
+        public static void main(String[] arguments) throws IOException {
+            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                System.out.println(socket.getLocalPort());
+                System.exit(System.in.read() + 1);
+            }
         }
     }
 
@@ -57,38 +53,40 @@ class StopScriptTest {
         proc = Files.createDirectories(root.resolve("proc"));
         Files.createSymbolicLink(proc.resolve("self"), Path.of("/proc/self"));
         script = new ScriptInFolder(root, "stop.sh");
-        script.write("mnt/shardwright/revision/stop.options", "0 es-http server\n");
+        script.write("mnt/shardwright/revision/stop.options", "0 es-http\n");
     }
 
     @AfterEach
     void endProcesses() {
-        started.forEach(Process::destroyForcibly);
+        ports.keySet().forEach(Process::destroyForcibly);
     }
 
-    @Test
-    void serverThatWasNeverReadyIsTerminatedAndItsLauncherIsNot() throws Exception {
-        Process launcher = inContainer(jvm("main", "org.elasticsearch.launcher.CliToolLauncher"));
-        Process server = inContainer(jvm(WORKER, SERVER));
+    /** Nothing passes the signal of Kubernetes on. Without a master, a node opens its HTTP port only after 30 seconds. */
+    @ParameterizedTest
+    @ValueSource(ints = {9200, 9300})
+    void serverThatStillListensIsTerminatedAndItsLauncherIsNot(int port) throws Exception {
+        Process launcher = inContainer(jvm());
+        Process server = inContainer(listening(port, jvm()));
         assertThat(script.run()).isZero();
+        assertThat(script.output()).isEmpty();
         assertThat(server.waitFor()).isEqualTo(TERMINATED);
         assertGotNoSignal(launcher);
     }
 
     @Test
-    void serverThatListensToItsLauncherGetsNoSignal() throws Exception {
-        Process server = inContainer(jvm(MONITOR, SERVER));
+    void launcherHasTimeToStopTheServer() throws Exception {
+        Process server = inContainer(listening(9200, jvm()));
+        script.command("sleep", "while [ -d " + root + " ]; do /bin/sleep 0.1; done");
         assertThat(script.run()).isZero();
-        assertThat(script.output()).isEmpty();
         assertGotNoSignal(server);
     }
 
     /** With shareProcessNamespace or hostPID, the script sees the processes of other containers. */
     @Test
-    void serverOfAnotherContainerGetsNoSignal() throws Exception {
-        Process other = jvm(WORKER, SERVER);
+    void serverWithoutPortsIsTerminatedAndOtherContainersAreNot() throws Exception {
+        Process other = jvm();
         script.write("proc/" + other.pid() + "/ns/mnt", "another mount namespace");
-        script.write("proc/" + other.pid() + "/cmdline", "java\0" + SERVER + "\0");
-        Process own = inContainer(jvm(WORKER, SERVER));
+        Process own = inContainer(jvm());
         assertThat(script.run()).isZero();
         assertThat(own.waitFor()).isEqualTo(TERMINATED);
         assertGotNoSignal(other);
@@ -97,13 +95,15 @@ class StopScriptTest {
     /** The launcher can be about to start it. */
     @Test
     void serverThatStartsAfterTheHookIsTerminated() throws Exception {
+        Process launcher = inContainer(jvm());
         assertThat(script.run()).isZero();
-        assertThat(inContainer(jvm(WORKER, SERVER)).waitFor()).isEqualTo(TERMINATED);
+        assertThat(launcher.waitFor()).isEqualTo(TERMINATED);
+        assertThat(inContainer(jvm()).waitFor()).isEqualTo(TERMINATED);
     }
 
     @Test
     void hookOfTheUserRunsFirstAndKeepsItsResult() throws Exception {
-        Process server = inContainer(jvm(WORKER, SERVER));
+        Process server = inContainer(listening(9200, jvm()));
         String hook = "kill -0 " + server.pid() + " && echo \"$0\"; exit 7";
         assertThat(script.run("bash", "-c", hook, "two words")).isEqualTo(7);
         assertThat(script.output()).isEqualTo("two words\n");
@@ -112,43 +112,37 @@ class StopScriptTest {
 
     @Test
     void nodeThatServesWaitsForTheDelay() throws Exception {
-        Process server = inContainer(jvm(MONITOR, SERVER));
-        serving("server");
+        serving();
         assertThat(script.run("false")).isOne();
         assertThat(root.resolve("slept")).hasContent("15");
-        assertGotNoSignal(server);
     }
 
-    /** Their servers do not have the thread, although they listen to the launcher. */
+    /** Java 26 shortens the names of threads in another way. The options are those of an earlier operator. */
     @Test
-    void earlierVersionsWaitAndGetNoSignal() throws Exception {
-        Process server = inContainer(jvm(WORKER, SERVER));
-        serving("launcher");
+    void delayDependsOnNoNameOfAThreadOrClass() throws Exception {
+        serving();
+        script.write("mnt/shardwright/revision/stop.options", "15 es-http server\n");
+        script.command("getent", "[ \"$2\" = es-http ] || [ \"$2\" = kubernetes.default ]");
+        Process server = jvm();
+        String folder = "proc/" + server.pid();
+        script.write(folder + "/cmdline", "org.elasticsearch.server/org.elasticsearch.bootstrap.Elasticsearch\0");
+        script.write(folder + "/task/1/comm", "elastic..thread\n");
+        Files.createSymbolicLink(root.resolve(folder + "/ns"), Path.of("/proc/self/ns"));
         assertThat(script.run()).isZero();
         assertThat(root.resolve("slept")).hasContent("15");
-        assertGotNoSignal(server);
-    }
-
-    @Test
-    void nodeThatWasNeverReadyDoesNotWait() throws Exception {
-        Process server = inContainer(jvm(WORKER, SERVER));
-        serving("server");
-        assertThat(script.run()).isZero();
-        assertThat(root.resolve("slept")).doesNotExist();
-        assertThat(server.waitFor()).isEqualTo(TERMINATED);
     }
 
     @Test
     void nodeWithoutHttpPortDoesNotWait() throws Exception {
-        serving("launcher");
-        script.write("proc/net/tcp6", "0: 0000:2454 0000:0000 0A 0\n1: 0100:A000 0200:23F0 01 0\n");
+        serving();
+        script.write("proc/net/tcp6", socket(9300, 7) + "1: 0100:A000 0200:23F0 01 0:0 0:0 0 1000 0 8 1\n");
         assertThat(script.run()).isZero();
         assertThat(root.resolve("slept")).doesNotExist();
     }
 
     @Test
     void nodeWithoutMasterDoesNotWaitButASlowOneDoes() throws Exception {
-        serving("launcher");
+        serving();
         script.write("mnt/shardwright/revision/ready.sh", "exit 1");
         assertThat(script.run()).isZero();
         assertThat(root.resolve("slept")).doesNotExist();
@@ -159,31 +153,31 @@ class StopScriptTest {
 
     @Test
     void delayEndsWhenTheServiceIsDeleted() throws Exception {
-        serving("launcher");
-        script.command("sleep", "exec tail -f /dev/null");
+        serving();
+        script.command("sleep", "[ $1 != 15 ] || exec tail -f /dev/null");
         script.command("getent", "[ \"$2\" = kubernetes.default ] || exit 2");
         assertThat(script.run()).isZero();
     }
 
     @Test
     void delayGoesOnWhileDnsFails() throws Exception {
-        serving("launcher");
+        serving();
         Path asked = root.resolve("asked");
         script.command("getent", "echo >>" + asked + "; exit 2");
         script.command(
                 "sleep",
-                "[ $1 != 1 ] || exit 0; until [ $(wc -l <" + asked + ") -gt 6 ]; do :; done; echo $1 >" + root
+                "[ $1 = 15 ] || exit 0; until [ $(wc -l <" + asked + ") -gt 6 ]; do :; done; echo $1 >" + root
                         + "/slept");
         assertThat(script.run()).isZero();
         assertThat(root.resolve("slept")).hasContent("15");
     }
 
     /** The HTTP port is open, all names exist, and a sleep is only recorded. */
-    private void serving(String stoppedBy) throws IOException {
-        script.write("mnt/shardwright/revision/stop.options", "15 es-http " + stoppedBy + "\n");
-        script.write("proc/net/tcp6", "   0: 00000000:23F0 00000000:0000 0A 00000000:00000000\n");
+    private void serving() throws IOException {
+        script.write("mnt/shardwright/revision/stop.options", "15 es-http\n");
+        script.write("proc/net/tcp6", socket(9200, 7));
         script.command("getent", "exit 0");
-        script.command("sleep", "[ $1 = 1 ] || echo $1 >" + root + "/slept");
+        script.command("sleep", "[ $1 != 15 ] || echo $1 >" + root + "/slept");
     }
 
     private static void assertGotNoSignal(Process process) throws IOException, InterruptedException {
@@ -196,7 +190,30 @@ class StopScriptTest {
         return process;
     }
 
-    private Process jvm(String thread, String mainClass) throws Exception {
+    /** Shows the real socket of a process with another port. */
+    private Process listening(int port, Process process) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+            if (Files.exists(table)) {
+                lines.addAll(Files.readAllLines(table));
+            }
+        }
+        String own = ":%04X ".formatted(ports.get(process));
+        script.write(
+                "proc/net/tcp",
+                lines.stream()
+                        .filter(line -> line.contains(own))
+                        .map(line -> line.replace(own, ":%04X ".formatted(port)) + "\n")
+                        .collect(Collectors.joining()));
+        return process;
+    }
+
+    private static String socket(int port, int inode) {
+        return "   0: 00000000:%04X 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1000  0 %d 1\n"
+                .formatted(port, inode);
+    }
+
+    private Process jvm() throws Exception {
         Path classes = Path.of(
                 Jvm.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Process process = new ProcessBuilder(
@@ -204,12 +221,11 @@ class StopScriptTest {
                         "-Xmx16m",
                         "-cp",
                         classes.toString(),
-                        Jvm.class.getName(),
-                        thread,
-                        mainClass)
+                        Jvm.class.getName())
                 .start();
-        started.add(process);
-        assertThat(process.getInputStream().read()).as("it has started").isEqualTo('\n');
+        ports.put(
+                process,
+                Integer.valueOf(process.inputReader(StandardCharsets.UTF_8).readLine()));
         return process;
     }
 }
