@@ -58,17 +58,18 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             run.write(report().refused(ContentReason.InvalidSpec, excess.get()));
             run.repeatAfter(NEVER);
         } else {
-            reconcile(Declared.of(spec()));
+            reconcile(PolicyAccess.of(Declared.of(spec()), spec().clusterRef() == null, cluster));
         }
     }
 
-    private void reconcile(Declared declared) {
+    private void reconcile(PolicyAccess access) {
+        Declared declared = access.declared();
         OwnerRule owners = records.read(run.resource());
         Set<String> fileRoles = spec().roles().isEmpty() ? Set.of() : references.fileRoles(run.resource());
         Observed observed = reader.read(declared, owners.own(), fileRoles);
         ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Set.of());
         if (spec().dryRun()) {
-            run.write(report().dryRun(declared, plan));
+            run.write(report().dryRun(declared, access.warn(plan)));
             run.repeatAfter(DRIFT);
             return;
         }
@@ -81,7 +82,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             }
             records.write(allowed.apply(plan).record());
         }
-        run.write(report().result(declared, plan, restore));
+        run.write(report().result(declared, access.warn(plan), restore));
         run.repeatAfter(pause(plan));
     }
 

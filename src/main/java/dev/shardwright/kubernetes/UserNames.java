@@ -12,6 +12,9 @@ public final class UserNames {
     /** Users with this prefix exist only for ElasticUsers. */
     public static final String PREFIX = "shardwright-user-";
 
+    /** The operator's own user in the clusters that it runs. */
+    public static final String OPERATOR = "shardwright-operator";
+
     private UserNames() {}
 
     /** The Secret of a cluster with the logins of all its ElasticUsers. */

@@ -32,7 +32,6 @@ class HttpContentTest extends OneDataServerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            LifecyclePolicy   | PUT /_ilm/policy/a%2Fb%3Fc%20d?master_timeout=20s {"policy":BODY}              | {"acknowledged":true}
             Pipeline          | PUT /_ingest/pipeline/a%2Fb%3Fc%20d?master_timeout=20s BODY                    | {"acknowledged":true}
             ComponentTemplate | PUT /_component_template/a%2Fb%3Fc%20d?master_timeout=20s&create=true BODY     | {"acknowledged":true}
             IndexTemplate     | PUT /_index_template/a%2Fb%3Fc%20d?master_timeout=20s&create=true BODY         | {"acknowledged":true}

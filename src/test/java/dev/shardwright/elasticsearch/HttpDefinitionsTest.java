@@ -68,7 +68,6 @@ class HttpDefinitionsTest extends OneDataServerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Pipeline          | /_ingest/pipeline/a%40b?master_timeout=20s {"a":1}
-            LifecyclePolicy   | /_ilm/policy/a%40b?master_timeout=20s {"policy":{"a":1}}
             IndexTemplate     | /_index_template/a%40b?master_timeout=20s&create=true {"a":1}
             ComponentTemplate | /_component_template/a%40b?master_timeout=20s&create=true {"a":1}
             LegacyTemplate    | /_template/a%40b?master_timeout=20s&create=true {"a":1}

@@ -12,6 +12,7 @@ import dev.shardwright.elasticsearch.content.ContentApi;
 import dev.shardwright.elasticsearch.content.ContentKind;
 import dev.shardwright.elasticsearch.content.StoredIndex;
 import dev.shardwright.elasticsearch.content.StoredSettings;
+import dev.shardwright.elasticsearch.definition.PolicyWriter;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -40,6 +41,11 @@ public final class FakeContent implements ContentApi {
     public final Set<ContentKind> notOffered = EnumSet.noneOf(ContentKind.class);
     /** Each write that was accepted, for example {@code put IndexTemplate logs}. */
     public final List<String> writes = new CopyOnWriteArrayList<>();
+
+    /** The names and patterns of indices for which the user has the privilege manage. */
+    public Predicate<String> manages = pattern -> true;
+
+    public List<String> userRoles = List.of("deployer");
 
     private final Map<String, String> tombstones = new TreeMap<>();
     private final Map<String, String> marks;
@@ -150,6 +156,12 @@ public final class FakeContent implements ContentApi {
                 .put("index_routing", routing.asText())
                 .put("search_routing", routing.asText()));
         return alias;
+    }
+
+    @Override
+    public Reply<Outcome<PolicyWriter.User>> policyUser(List<String> patterns) {
+        return accepted(new PolicyWriter.User(
+                userRoles, patterns.stream().filter(manages.negate()).toList()));
     }
 
     @Override

@@ -61,6 +61,16 @@ public enum ContentReason implements ExplainedReason {
             "False",
             "a static setting or the mapping of a field differs from the index. The operator never replaces or closes an index",
             "revert the change, or declare an index with another name and reindex into it"),
+    PrivilegeMissing(
+            AtOnce,
+            "False",
+            "ILM would run a policy as the user of `spec.external`, who cannot manage its indices. The policy is not saved",
+            "give that user the index privilege `manage` for the indices in the message"),
+    PolicyLimited(
+            Never,
+            "warning",
+            "the user of `spec.external` cannot manage all indices, and the spec does not say which ones use the policy",
+            "make sure that the user has the index privilege `manage` for these indices"),
     DeletesIndices(
             Never,
             "warning",

@@ -9,6 +9,7 @@ import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.UserNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public record Credentials(
     public static final String ELASTIC_USER = "elastic";
 
     /** The name of the operator's own user in Elasticsearch. */
-    public static final String OPERATOR_USER = "shardwright-operator";
+    public static final String OPERATOR_USER = UserNames.OPERATOR;
 
     /** The user of the readiness probe in old versions. */
     public static final String PROBE_USER = "shardwright-probe";

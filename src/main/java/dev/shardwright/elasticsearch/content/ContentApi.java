@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.definition.PolicyWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,9 @@ public interface ContentApi {
      * @param isNew whether it must not exist yet. Servers check this only for templates
      */
     Reply<Outcome<Done>> putObject(ContentKind kind, String name, ObjectNode body, boolean isNew);
+
+    /** The user with whose roles ILM would run a policy for these names and patterns of indices. */
+    Reply<Outcome<PolicyWriter.User>> policyUser(List<String> patterns);
 
     /** Deletes an object, if it exists. */
     Reply<Outcome<Done>> deleteObject(ContentKind kind, String name);

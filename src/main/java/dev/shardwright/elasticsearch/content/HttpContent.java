@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.definition.Definition;
 import dev.shardwright.elasticsearch.definition.HttpDefinitions;
+import dev.shardwright.elasticsearch.definition.PolicyWriter;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -60,18 +61,20 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     @Override
     public Reply<Outcome<Done>> putObject(ContentKind kind, String name, ObjectNode body, boolean isNew) {
         String path = path(kind) + "/" + encoded(name);
-        Request<Done> request =
-                switch (kind) {
-                    case LifecyclePolicy ->
-                        Request.put(
-                                path + PATIENT,
-                                JsonNodeFactory.instance.objectNode().set("policy", body));
-                    case Pipeline -> Request.put(path + PATIENT, body);
-                    case ComponentTemplate, IndexTemplate -> Request.put(path + PATIENT + "&create=" + isNew, body);
-                    case Role, RoleMapping ->
-                        Request.post(path, body.toString(), ObjectNode.class, ContentJson::stored);
-                };
-        return client.askRefusable(Kind.SLOW, request, name);
+        return switch (kind) {
+            case LifecyclePolicy -> new PolicyWriter(client).put(name, body);
+            case Pipeline -> client.askRefusable(Kind.SLOW, Request.put(path + PATIENT, body), name);
+            case ComponentTemplate, IndexTemplate ->
+                client.askRefusable(Kind.SLOW, Request.put(path + PATIENT + "&create=" + isNew, body), name);
+            case Role, RoleMapping ->
+                client.askRefusable(
+                        Kind.SLOW, Request.post(path, body.toString(), ObjectNode.class, ContentJson::stored), name);
+        };
+    }
+
+    @Override
+    public Reply<Outcome<PolicyWriter.User>> policyUser(List<String> patterns) {
+        return new PolicyWriter(client).user(patterns);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.shardwright.elasticsearch.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
@@ -16,6 +15,7 @@ import dev.shardwright.elasticsearch.index.HttpIndices;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Requests about pipelines, templates, policies and other definitions. */
 public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
@@ -70,7 +70,7 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
     }
 
     /** Some servers take a path that they do not know for the name of an index. */
-    private static boolean isNotOffered(RawError error) {
+    static boolean isNotOffered(RawError error) {
         return error.isNoSuchRequest() || error.is(400, "invalid_index_name_exception");
     }
 
@@ -94,18 +94,17 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
     public Reply<Outcome<Done>> createDefinition(Definition definition, JsonNode content) {
         ObjectNode body = content.deepCopy();
         return switch (definition.kind()) {
-            case Pipeline -> createIfAbsent(definition, body);
-            case LifecyclePolicy ->
-                createIfAbsent(definition, JsonNodeFactory.instance.objectNode().set("policy", body));
+            case Pipeline -> ifAbsent(definition, () -> put(definition, "", body));
+            case LifecyclePolicy -> ifAbsent(definition, () -> new PolicyWriter(client).put(definition.name(), body));
             default -> put(definition, "&create=true", body);
         };
     }
 
-    private Reply<Outcome<Done>> createIfAbsent(Definition definition, ObjectNode body) {
+    private Reply<Outcome<Done>> ifAbsent(Definition definition, Supplier<Reply<Outcome<Done>>> create) {
         return Outcome.then(
                 list(definition.kind(), route(definition.kind()).of(definition)),
                 found -> found.orElse(Map.of()).isEmpty()
-                        ? put(definition, "", body)
+                        ? create.get()
                         : Reply.answer(new Outcome.Refused<>(new ErrorResponse(
                                 409, "resource_already_exists_exception", "it exists", List.of(), List.of()))));
     }
@@ -138,7 +137,7 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
                 "/_nodes/ingest:true?timeout=3s&filter_path=_nodes", ObjectNode.class, DefinitionJson::hasNodes));
     }
 
-    private static <T> Reply<T> needing(String privilege, String action, Reply<T> reply) {
+    static <T> Reply<T> needing(String privilege, String action, Reply<T> reply) {
         return reply instanceof Reply.Failure<T>(var problem, var message) && problem == FailureKind.FORBIDDEN
                 ? Reply.failure(
                         problem,

@@ -147,6 +147,24 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
                 quotes);
     }
 
+    /** An answer for which nothing is sent. */
+    public static <T> Request<T> known(T answer) {
+        return of(node -> answer);
+    }
+
+    /** This request, and then the one that its answer selects. The same node gets both. */
+    public <R> Request<R> then(Function<T, Request<R>> next) {
+        return of(node -> next.apply(answerOf(node)).answerOf(node));
+    }
+
+    private T answerOf(NodeClient node) throws IOException {
+        try {
+            return call.at(node);
+        } catch (RawError.Thrown e) {
+            return errors.read(e.error()).orElseThrow(() -> e);
+        }
+    }
+
     /** The same, where a refusal is an answer, too. */
     public Request<Outcome<T>> refusable() {
         return new Request<>(
