@@ -19,7 +19,7 @@ spec:
       storage: {size: 2Gi}
     - name: data
       replicas: 2
-      roles: [data, ingest]
+      roles: [data, ingest, remote_cluster_client, transform] # Kibana needs the last two
       heap: 512Mi
       resources:
         requests: {cpu: 100m, memory: 1536Mi}

@@ -9,7 +9,7 @@ spec:
   nodePools:
     - name: node
       replicas: 1
-      roles: [master, data, ingest]
+      roles: [master, data, ingest, remote_cluster_client, transform] # Kibana needs the last two
       resources: # half of the memory is the Java heap
         requests: {cpu: 100m, memory: 1536Mi}
         limits: {memory: 1536Mi}

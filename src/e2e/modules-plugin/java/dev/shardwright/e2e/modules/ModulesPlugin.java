@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.standard.StandardTokenizer;
 import org.elasticsearch.Version;
+import org.elasticsearch.cluster.node.DiscoveryNodeRole;
 import org.elasticsearch.common.settings.Setting;
 import org.elasticsearch.common.settings.Settings;
 import org.elasticsearch.index.analysis.TokenFilterFactory;
@@ -68,6 +70,11 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
     @Override
     public List<Setting<?>> getSettings() {
         return List.of(Policies.STORE);
+    }
+
+    /** Only the server of 7.17 calls this. */
+    public Set<DiscoveryNodeRole> getRoles() {
+        return ModuleRoles.ALL;
     }
 
     /** The server of 7.17 accepts no template for a data stream without this mapper. Later versions register it. */
