@@ -44,6 +44,7 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
                 new ActionHandler(Policies.PUT, Policies.Put.class),
                 new ActionHandler(Policies.GET, Policies.Get.class),
                 new ActionHandler(Policies.DELETE, Policies.Delete.class),
+                new ActionHandler(Policies.ROLL_OVER, Policies.RollOver.class),
                 new ActionHandler(GeoipIndex.FILL, GeoipIndex.class));
     }
 
@@ -59,6 +60,7 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
                 new MapRoute(Policies.PUT, PUT, "/_ilm/policy/{name}"),
                 new MapRoute(Policies.GET, GET, "/_ilm/policy/{name}", "/_ilm/policy"),
                 new MapRoute(Policies.DELETE, DELETE, "/_ilm/policy/{name}"),
+                new MapRoute(Policies.ROLL_OVER, POST, "/_test/ilm/{name}/rollover"),
                 new MapRoute(GeoipIndex.FILL, PUT, "/_test/geoip")));
         // The server of 7.17 has this route itself.
         if (Version.CURRENT.major >= 8) {

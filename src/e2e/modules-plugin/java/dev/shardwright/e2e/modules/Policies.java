@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.elasticsearch.ResourceNotFoundException;
 import org.elasticsearch.action.ActionListener;
 import org.elasticsearch.action.ActionType;
+import org.elasticsearch.action.admin.indices.rollover.RolloverRequest;
+import org.elasticsearch.action.support.ContextPreservingActionListener;
+import org.elasticsearch.client.internal.Client;
 import org.elasticsearch.cluster.ClusterState;
 import org.elasticsearch.cluster.block.ClusterBlockException;
 import org.elasticsearch.cluster.block.ClusterBlockLevel;
@@ -21,19 +25,24 @@ import org.elasticsearch.common.Strings;
 import org.elasticsearch.common.settings.Setting;
 import org.elasticsearch.common.settings.Setting.Property;
 import org.elasticsearch.common.settings.Settings;
+import org.elasticsearch.common.util.concurrent.ThreadContext;
 import org.elasticsearch.common.xcontent.XContentHelper;
 import org.elasticsearch.injection.guice.Inject;
 import org.elasticsearch.xcontent.json.JsonXContent;
 
 /**
- * Stores ILM policies, and never runs them. The actions do not have the official names: modules of the server would call
- * those with their own classes of requests.
+ * Stores ILM policies with the login of their writer, and runs one step on request. The actions do not have the official
+ * names: modules of the server would call those with their own classes of requests.
  */
 @SuppressWarnings("unchecked")
 public final class Policies {
     static final ActionType<MapResponse> PUT = MapAction.type("cluster:admin/ilm/policy/put");
     static final ActionType<MapResponse> GET = MapAction.type("cluster:admin/ilm/policy/get");
     static final ActionType<MapResponse> DELETE = MapAction.type("cluster:admin/ilm/policy/delete");
+    static final ActionType<MapResponse> ROLL_OVER = MapAction.type("cluster:admin/test/ilm/rollover");
+
+    /** The header with the user of a request and the names of its roles. */
+    private static final String LOGIN = "_xpack_security_authentication";
 
     /** All policies as JSON. A filtered setting is in the cluster state, and not in the answer about settings. */
     static final Setting<String> STORE =
@@ -64,6 +73,16 @@ public final class Policies {
         }
     }
 
+    private static List<String> users(ClusterState state, String policy) {
+        List<String> users = new ArrayList<>();
+        for (IndexMetadata index : StreamMetadata.indices(state)) {
+            if (policy.equals(index.getSettings().get("index.lifecycle.name"))) {
+                users.add(index.getIndex().getName());
+            }
+        }
+        return users;
+    }
+
     private static ResourceNotFoundException missing(String name) {
         return new ResourceNotFoundException("Lifecycle policy not found: {}", name);
     }
@@ -89,6 +108,7 @@ public final class Policies {
                 throw new IllegalArgumentException("invalid policy name [" + name + "]");
             }
             Map<String, Object> policy = withDefaults(object(request.get("policy"), "policy"));
+            String login = Objects.requireNonNullElse(threadPool.getThreadContext().getHeader(LOGIN), "");
             update(
                     current -> {
                         Map<String, Object> all = stored(current);
@@ -103,7 +123,9 @@ public final class Policies {
                                         "modified_date",
                                         Instant.now().toString(),
                                         "policy",
-                                        policy));
+                                        policy,
+                                        LOGIN,
+                                        login));
                         return with(current, all);
                     },
                     answer,
@@ -151,12 +173,7 @@ public final class Policies {
             String name = request.required("name");
             update(
                     current -> {
-                        List<String> users = new ArrayList<>();
-                        for (IndexMetadata index : StreamMetadata.indices(current)) {
-                            if (name.equals(index.getSettings().get("index.lifecycle.name"))) {
-                                users.add(index.getIndex().getName());
-                            }
-                        }
+                        List<String> users = users(current, name);
                         if (!users.isEmpty()) {
                             throw new IllegalArgumentException("Cannot delete policy [" + name
                                     + "]. It is in use by one or more indices: " + users);
@@ -193,7 +210,44 @@ public final class Policies {
                 }
                 all.keySet().retainAll(Set.of(name));
             });
+            all.replaceAll((name, stored) -> {
+                Map<String, Object> shown = object(stored, name);
+                shown.remove(LOGIN);
+                shown.put("in_use_by", Map.of("indices", users(state, name)));
+                return shown;
+            });
             answer.onResponse(new MapResponse(all));
+        }
+    }
+
+    /** Rolls an alias over as the writer of a policy. The server looks up what the roles of that login allow now. */
+    public static final class RollOver extends MapAction {
+        private final Client client;
+
+        @Inject
+        public RollOver(Services node, Client client) {
+            super(ROLL_OVER, node);
+            this.client = client;
+        }
+
+        @Override
+        protected void masterOperation(MapRequest request, ClusterState state, ActionListener<MapResponse> answer) {
+            String name = request.required("name");
+            Object policy = stored(state).get(name);
+            if (policy == null) {
+                throw missing(name);
+            }
+            String login = (String) object(policy, name).getOrDefault(LOGIN, "");
+            RolloverRequest step = new RolloverRequest(request.required("alias"), null);
+            ThreadContext context = threadPool.getThreadContext();
+            ActionListener<MapResponse> asCaller = ContextPreservingActionListener.wrapPreservingContext(answer, context);
+            ThreadContext.StoredContext caller = context.stashContext();
+            try (caller) {
+                if (!login.isEmpty()) {
+                    context.putHeader(LOGIN, login);
+                }
+                client.admin().indices().rolloverIndex(step, acknowledging(asCaller));
+            }
         }
     }
 }
