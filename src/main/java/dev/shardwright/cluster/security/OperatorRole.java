@@ -1,6 +1,9 @@
 package dev.shardwright.cluster.security;
 
-/** The further roles of the operator's own user. It has each only while a resource of the cluster needs it. */
+/**
+ * The further roles of the operator's own user. It has each only while a resource of the cluster needs it. Stored ILM
+ * policies run with SNAPSHOTS or CONTENT, so both must keep their names and the index privilege manage.
+ */
 public enum OperatorRole {
     /** For SnapshotRepositories, running Restores and IndexLifecycles: count documents, and restore and change indices. */
     SNAPSHOTS("shardwright_snapshots", """

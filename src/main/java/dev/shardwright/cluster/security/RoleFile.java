@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Merges role definitions into one roles.yml. Elasticsearch splits this file into roles at lines that are not indented.
@@ -48,13 +49,13 @@ final class RoleFile {
     private RoleFile() {}
 
     /**
-     * The definitions of further roles of the operator. Every realm has that for snapshots. The others are only defined
-     * while they are used, so that realms do not change when the operator gets a new one.
+     * The definitions of further roles of the operator. Every realm has that for snapshots, and that for ClusterContents
+     * also while the operator does not have it: ILM runs policies with them, which stay or come with a snapshot. The
+     * others are only defined while they are used, so that realms do not change when the operator gets a new one.
      */
     static List<RoleDocument> definitions(Set<OperatorRole> roles) {
-        return roles.stream()
-                .filter(role -> role != OperatorRole.SNAPSHOTS)
-                .sorted()
+        return Stream.of(OperatorRole.values())
+                .filter(role -> role == OperatorRole.CONTENT || (role != OperatorRole.SNAPSHOTS && roles.contains(role)))
                 .map(role -> new RoleDocument(OPERATOR, role.yaml()))
                 .toList();
     }

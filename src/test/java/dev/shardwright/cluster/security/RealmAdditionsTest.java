@@ -119,13 +119,24 @@ class RealmAdditionsTest {
         assertThat(store.own.get(REALM)).isEqualTo(before);
     }
 
+    /** ILM looks up the roles of a policy's writer at each step, also in a cluster to which a snapshot has brought it. */
     @Test
-    void realmOfAnEarlierReleaseIsNotWritten() {
+    void rolesThatRunPoliciesAreDefinedAlthoughNobodyHasThem() {
+        assertThat(store.text(REALM, "roles.yml").orElseThrow())
+                .contains("shardwright_content:\n", "shardwright_snapshots:\n");
+        assertThat(store.text(REALM, "users_roles").orElseThrow())
+                .doesNotContain("shardwright_content", "shardwright_snapshots");
+    }
+
+    @Test
+    void realmOfAnEarlierReleaseGetsTheRoleForPoliciesOnceAndKeepsItsUsers() {
         String elastic = store.text("es-elastic-user", "password").orElseThrow();
         String operator = store.text("es-operator-user", "password").orElseThrow();
         Map<String, String> files = new TreeMap<>();
         List.of("users", "users_roles", "roles.yml")
                 .forEach(key -> files.put(key, store.text(REALM, key).orElseThrow()));
+        String roles = files.get("roles.yml");
+        files.put("roles.yml", roles.substring(roles.indexOf("shardwright_operator:")));
         KeyedDigest digest = new KeyedDigest(operator);
         String sources = "[User[secret=es-elastic-user, name=elastic, password=" + elastic + ", roles=[superuser]], "
                 + "User[secret=es-operator-user, name=shardwright-operator, password=" + operator
@@ -136,6 +147,11 @@ class RealmAdditionsTest {
                 .put(Labels.SOURCES, digest.of(sources) + "." + digest.of(files.toString()));
         store.write(List.of(earlier));
         store.reconcile();
-        assertThat(store.own.get(REALM)).isEqualTo(earlier);
+        Secret written = store.own.get(REALM);
+        assertThat(store.text(REALM, "roles.yml").orElseThrow()).contains("shardwright_content:\n");
+        assertThat(store.text(REALM, "users")).contains(files.get("users"));
+        assertThat(store.text(REALM, "users_roles")).contains(files.get("users_roles"));
+        store.reconcile();
+        assertThat(store.own.get(REALM)).isEqualTo(written);
     }
 }
