@@ -148,7 +148,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             isHibernated(result),
                             target));
             directory.realms().update(id, realm(cluster, result, target));
-            monitor.watch(id, target, mode);
+            monitor.watch(id, target(cluster, result, RunningNode.toPoll(result.seen())), mode);
         }
     }
 
@@ -189,13 +189,16 @@ final class ClusterWatches implements ReconcileSteps.Background {
 
     /** The addresses and credentials for requests to a cluster. */
     private static Target target(ElasticCluster cluster, ReconcileResult result) {
+        return target(cluster, result, RunningNode.toAsk(result.seen().pods()));
+    }
+
+    private static Target target(ElasticCluster cluster, ReconcileResult result, List<Pod> pods) {
+        String name = cluster.getMetadata().getName();
         return result.credentials()
                 .target(
                         cluster,
-                        RunningNode.toAsk(result.seen().pods()).stream()
-                                .flatMap(p -> RunningNode.endpointOf(
-                                        cluster.getMetadata().getName(), p)
-                                        .stream())
+                        pods.stream()
+                                .flatMap(pod -> RunningNode.endpointOf(name, pod).stream())
                                 .toList());
     }
 

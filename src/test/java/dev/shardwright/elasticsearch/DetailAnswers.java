@@ -3,10 +3,10 @@ package dev.shardwright.elasticsearch;
 /** Responses of real servers to the queries that the operator sends during a change, shortened. */
 final class DetailAnswers {
     private static final String MEMBERS = """
-            "cluster_name":"lab","master_node":"vcePIDiyS0u","nodes":{
+            "cluster_name":"lab","cluster_uuid":"k3ozFkIASrq","master_node":"vcePIDiyS0u","nodes":{
             "W7bNoHEnTAm":{"name":"a2","ephemeral_id":"6sJP","roles":["data","ingest"]},
             "vcePIDiyS0u":{"name":"a1","ephemeral_id":"f3yT","roles":["data","master"]}},
-            "metadata":{"cluster_uuid":"k3ozFkIASrq","cluster_uuid_committed":true,"cluster_coordination":{
+            "metadata":{"cluster_uuid":"k3ozFkIASrq","cluster_uuid_committed":false,"cluster_coordination":{
             "term":2,"last_committed_config":["vcePIDiyS0u"],"voting_config_exclusions":[]}}""";
 
     /** 8.19: one copy is relocating, one is unassigned. */

@@ -220,7 +220,6 @@ class HttpElasticsearchTest {
                         "nodes",
                         "metadata",
                         "cluster_uuid\"",
-                        "cluster_uuid_committed",
                         "roles",
                         "cluster_coordination",
                         "last_committed_config",

@@ -6,7 +6,6 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
-import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.ClusterState;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
@@ -14,6 +13,7 @@ import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.StateApi.ClusterState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +36,27 @@ class HttpQueriesTest extends OneServerTest {
                         copy("one", 0, true, State.RELOCATING, Optional.of("a1"), Optional.of("a2")),
                         copy("one", 0, false, State.STARTED, Optional.of("a2"), Optional.empty()),
                         copy("two", 0, true, State.UNASSIGNED, Optional.empty(), Optional.empty()));
-        assertThat(server.requests()).singleElement().satisfies(request -> assertThat(request)
-                .startsWith(
-                        "GET /_cluster/state/version,master_node,nodes,metadata,blocks,routing_table?master_timeout=3s")
-                .contains(",routing_table.indices.*.shards.*.relocating_node Host"));
+        assertThat(server.requests()).hasSize(2);
+        assertThat(server.requests().getFirst())
+                .startsWith("GET /_cluster/state/version,master_node,nodes,blocks,routing_table?master_timeout=3s")
+                .contains(",routing_table.indices.*.shards.*.relocating_node Host");
+        assertThat(server.requests().getLast()).startsWith("GET /_cluster/state/metadata/no%23index?");
+    }
+
+    @Test
+    void shardsAndVotesOfDifferentClustersAreNoState() {
+        String mixed = DetailAnswers.STATE.replaceFirst("k3ozFkIASrq", "another");
+
+        assertThat(problem(mixed, HttpElasticsearch::state)).isEqualTo(FailureKind.MALFORMED);
+    }
+
+    /** With the name of an index in the request, Elasticsearch always says that the UUID is not committed. */
+    @Test
+    void uuidIsCommittedIfTheStateHasAMaster() {
+        String withoutMaster = DetailAnswers.STATE.replace("\"master_node\":\"vcePIDiyS0u\",", "");
+
+        assertThat(answer(DetailAnswers.STATE, HttpElasticsearch::view).uuidCommitted()).isTrue();
+        assertThat(answer(withoutMaster, HttpElasticsearch::view).uuidCommitted()).isFalse();
     }
 
     @Test
@@ -102,7 +119,7 @@ class HttpQueriesTest extends OneServerTest {
 
     @Test
     void parsesIndices() {
-        assertThat(answer(DetailAnswers.INDICES, HttpElasticsearch::indices))
+        assertThat(answer(DetailAnswers.INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("one", "two"))))
                 .containsExactly(
                         new IndexInfo(
                                 "two",
@@ -111,10 +128,10 @@ class HttpQueriesTest extends OneServerTest {
                                 Optional.of(8537000),
                                 Map.of("include._tier_preference", "data_hot", "require.box", "x")),
                         new IndexInfo("one", 1, false, Optional.of(7172999), Map.of()));
-        assertThat(answer(SnapshotAnswers.NO_INDICES, HttpElasticsearch::indices))
+        assertThat(answer(SnapshotAnswers.NO_INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("gone"))))
                 .isEmpty();
         assertThat(server.requests().getFirst())
-                .startsWith("GET /_cluster/state/metadata?master_timeout=3s&flat_settings=true&filter_path=")
+                .startsWith("GET /_cluster/state/metadata/one,two?master_timeout=3s&flat_settings=true&filter_path=")
                 .contains("metadata.indices.*.settings.index%5C.number_of_replicas,");
     }
 

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.target.Endpoint;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ class InvalidAnswersTest extends OneServerTest {
         return Stream.of(
                 new Query("state", HttpElasticsearch::state, DetailAnswers.STATE),
                 new Query("settings", HttpElasticsearch::settings, DetailAnswers.SETTINGS),
-                new Query("indices", HttpElasticsearch::indices, DetailAnswers.INDICES),
+                new Query("indices", api -> api.indicesWithMappings(List.of("one", "two")), DetailAnswers.INDICES),
                 new Query("disks", HttpElasticsearch::disks, DetailAnswers.DISKS),
                 new Query("sizes", HttpElasticsearch::shardSizes, DetailAnswers.SHARD_SIZES),
                 new Query("shutdowns", HttpElasticsearch::shutdowns, DetailAnswers.SHUTDOWNS),

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class LargeClusterTest {
     private static final int INDICES = 30_000;
     private static final int NODES = 60;
+    private static final String ORDINARY_SETTINGS = "/_settings";
     private static final int USUAL_LIMIT = 16 << 20;
 
     private static final ResourceID LARGE = new ResourceID("large", "ns");
@@ -45,7 +46,7 @@ class LargeClusterTest {
             long before = usedHeap();
             monitor.watch(
                     LARGE,
-                    new Target(List.of(server.endpoint("es")), false, "op", "pw", List.of(), Optional.empty()),
+                    new Target(List.of(server.endpoint("data-0.es")), false, "op", "pw", List.of(), Optional.empty()),
                     PollMode.CHANGING);
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> monitor.facts(LARGE).known().isPresent()
@@ -82,7 +83,7 @@ class LargeClusterTest {
                         super.write(text);
                     }
                 }) {
-            String path = exchange.getRequestURI().getPath();
+            String path = exchange.getRequestURI().getPath().replaceFirst(".+/_settings/.*", ORDINARY_SETTINGS);
             switch (path) {
                 case "/_cluster/health" -> out.write(Answers.HEALTH);
                 case "/_cluster/settings" -> out.write(DetailAnswers.SETTINGS);
@@ -90,9 +91,9 @@ class LargeClusterTest {
                 case "/_nodes/stats/fs" ->
                     nodes(out, ",\"fs\":{\"total\":{\"total_in_bytes\":9,\"available_in_bytes\":5}}");
                 case "/_nodes/http" -> nodes(out, ",\"version\":\"8.19.21\"");
-                case "/_cluster/state/metadata" -> settings(out);
+                case ORDINARY_SETTINGS -> settings(out);
                 case "/_nodes/stats/indices/store" -> sizes(out);
-                default -> state(out);
+                default -> state(out, path.contains("routing_table") ? INDICES : 0);
             }
         }
         largest.accumulateAndGet(length.get(), Math::max);
@@ -119,13 +120,13 @@ class LargeClusterTest {
         }
     }
 
-    private static void state(Writer out) throws IOException {
-        out.write("{\"cluster_name\":\"search\",\"master_node\":\"" + node(0) + "\",\"nodes\":{");
+    private static void state(Writer out, int indices) throws IOException {
+        out.write("{\"cluster_name\":\"search\",\"cluster_uuid\":\"u\",\"master_node\":\"" + node(0) + "\",\"nodes\":{");
         writeNodes(out, "");
         out.write("},\"metadata\":{\"cluster_uuid\":\"u\",\"cluster_uuid_committed\":true,\"cluster_coordination\":{"
                 + "\"last_committed_config\":[\"" + node(0) + "\"],\"voting_config_exclusions\":[]}},"
                 + "\"routing_table\":{\"indices\":{");
-        for (int i = 0; i < INDICES; i++) {
+        for (int i = 0; i < indices; i++) {
             out.write((i == 0 ? "" : ",") + "\"" + index(i) + "\":{\"shards\":{\"0\":[" + copy(i, true, i) + ","
                     + copy(i, false, i + 1) + "]}}");
         }
@@ -140,13 +141,13 @@ class LargeClusterTest {
     }
 
     private static void settings(Writer out) throws IOException {
-        out.write("{\"metadata\":{\"cluster_uuid\":\"u\",\"indices\":");
+        
         for (int i = 0; i < INDICES; i++) {
             out.write((i == 0 ? "{" : ",") + "\"" + index(i) + "\":{\"settings\":{\"index.number_of_replicas\":\"1\","
                     + "\"index.routing.allocation.include._tier_preference\":\"data_hot\","
                     + "\"index.version.created\":\"8537000\"}}");
         }
-        out.write("}}}");
+        out.write("}");
     }
 
     private static void sizes(Writer out) throws IOException {

@@ -30,10 +30,7 @@ class OddIndicesPollTest extends OneServerTest {
 
     private enum Kind {
         ORDINARY,
-        /** It is missing in the statistics of {@code _cat/shards}. */
         HIDDEN,
-        /** Its alias brings it into the statistics of {@code _cat/shards}, which refuse closed indices. */
-        CLOSED_WITH_ALIAS,
         /** It has index.blocks.metadata, so requests for all indices are refused. */
         METADATA_BLOCK,
         /** A request for the settings of all indices writes a deprecation warning. */
@@ -46,17 +43,30 @@ class OddIndicesPollTest extends OneServerTest {
 
     private final List<Index> indices = new ArrayList<>(List.of(new Index("books", Kind.ORDINARY, USUAL, "n1", "227")));
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> writtenMappings = new ArrayList<>();
     private String clusterSettings = DetailAnswers.SETTINGS;
     private String attributes = "\"zone\":\"a\"";
 
     @ParameterizedTest
     @EnumSource(Kind.class)
     void settingsAndSizesOfEveryKindOfIndexAreKnown(Kind kind) {
-        indices.add(new Index(".odd.one", kind, USUAL, "n1", "249"));
+        String name = kind == Kind.SYSTEM || kind == Kind.NET_NEW_SYSTEM ? ".odd.one" : "odd.one";
+        indices.add(new Index(name, kind, USUAL, "n1", "249"));
+
         Details details = details();
-        assertThat(details.indices()).containsOnlyKeys("books", ".odd.one");
-        assertThat(sizes(details)).isEqualTo(Map.of("books", Optional.of(227L), ".odd.one", Optional.of(249L)));
+
+        assertThat(details.indices()).containsOnlyKeys("books", name);
+        assertThat(sizes(details)).isEqualTo(Map.of("books", Optional.of(227L), name, Optional.of(249L)));
         assertThat(warnings).isEmpty();
+        assertThat(writtenMappings).as("only where nothing else has the settings").isSubsetOf(name);
+    }
+
+    @Test
+    void noMappingIsWrittenForIndicesAndDataStreamsOfUsers() {
+        indices.add(new Index(".ds-logs-app-2026.11.22-000001", Kind.HIDDEN, USUAL, "n1", "1"));
+
+        assertThat(details().indices()).hasSize(2);
+        assertThat(writtenMappings).isEmpty();
     }
 
     @Test
@@ -71,14 +81,14 @@ class OddIndicesPollTest extends OneServerTest {
     void theSettingOfPartiallyMountedIndicesIsRead() {
         withSettings(USUAL + ",\"index.routing.allocation.disk.watermark.ignore\":\"true\"");
         assertThat(details().indices().get("odd").allocation()).isEqualTo(Map.of("disk.watermark.ignore", "true"));
-        assertThat(server.sent()).anyMatch(request -> request.contains("index%5C.routing%5C.allocation%5C.*"));
+        assertThat(server.sent()).anyMatch(request -> request.contains(",index.routing.allocation.*"));
     }
 
     @Test
     void aMountedSnapshotIsRecognizedByItsStore() {
         withSettings(USUAL + ",\"index.store.type\":\"snapshot\"");
         assertThat(details().indices().get("odd").mounted()).isTrue();
-        assertThat(server.sent()).anyMatch(request -> request.contains("index%5C.store%5C.type"));
+        assertThat(server.sent()).anyMatch(request -> request.contains(",index.store.type"));
     }
 
     /** The server stores the text that the user has sent. */
@@ -156,56 +166,80 @@ class OddIndicesPollTest extends OneServerTest {
 
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        boolean ofAllIndices = path.startsWith("/_all/") || path.startsWith("/_cat/");
-        if (ofAllIndices && has(Kind.METADATA_BLOCK)) {
-            TestServer.send(exchange, 403, DetailAnswers.error("cluster_block_exception", "index metadata", 403));
-        } else if (path.equals("/_cat/shards") && has(Kind.CLOSED_WITH_ALIAS)) {
-            TestServer.send(exchange, 400, DetailAnswers.error("index_closed_exception", "closed", 400));
+        String[] parts = path.split("/", -1);
+        if (parts.length > 2 && parts[2].equals("_settings")) {
+            answerSettings(exchange, selected(parts[1]));
+        } else if (path.startsWith("/_cluster/state/") && parts[3].contains("metadata")) {
+            Predicate<Index> named = selected(parts.length > 4 ? parts[4] : "*");
+            indices.stream().filter(named).map(Index::name).forEach(writtenMappings::add);
+            TestServer.send(exchange, 200, state(",\"indices\":" + settings(named)));
         } else {
-            if (path.equals("/_all/_settings") && has(Kind.SYSTEM)) {
-                warnings.add("this request accesses system indices");
-            }
             TestServer.send(exchange, 200, body(path));
         }
     }
 
-    private boolean has(Kind kind) {
-        return indices.stream().anyMatch(index -> index.kind == kind);
+    private void answerSettings(HttpExchange exchange, Predicate<Index> named) throws IOException {
+        if (has(named, Kind.METADATA_BLOCK)) {
+            TestServer.send(exchange, 403, DetailAnswers.error("cluster_block_exception", "index metadata", 403));
+            return;
+        }
+        if (has(named, Kind.SYSTEM)) {
+            warnings.add("this request accesses system indices");
+        }
+        TestServer.send(exchange, 200, settings(named.and(index -> index.kind != Kind.NET_NEW_SYSTEM)));
+    }
+
+    /** The last expression that matches decides. */
+    private static Predicate<Index> selected(String expressions) {
+        return index -> {
+            boolean selected = false;
+            for (String expression : expressions.split(",", -1)) {
+                if (index.name.matches(expression.replaceFirst("^-", "").replace(".", "\\.").replace("*", ".*"))) {
+                    selected = !expression.startsWith("-");
+                }
+            }
+            return selected;
+        };
+    }
+
+    private boolean has(Predicate<Index> named, Kind kind) {
+        return indices.stream().filter(named).anyMatch(index -> index.kind == kind);
     }
 
     private String body(String path) {
         return switch (path) {
-            case "/_cluster/health" -> Answers.HEALTH;
+            case "/_cluster/health" -> """
+                    {"cluster_name":"search","status":"green","timed_out":false,"number_of_nodes":1,
+                    "number_of_data_nodes":1,"active_shards":%d,"relocating_shards":0,"initializing_shards":0,
+                    "unassigned_shards":0,"delayed_unassigned_shards":0,"number_of_pending_tasks":0}
+                    """.formatted(indices.size());
             case "/_cluster/settings" -> clusterSettings;
             case "/_nodes/shutdown" -> DetailAnswers.SHUTDOWNS;
             case "/_nodes/stats/fs" -> DetailAnswers.DISKS;
             case "/_nodes/http" -> Answers.VERSIONS;
-            case "/_all/_settings" -> settings(index -> index.kind != Kind.NET_NEW_SYSTEM);
-            case "/_cluster/state/metadata" ->
-                "{\"metadata\":{\"cluster_uuid\":\"u\",\"indices\":" + settings(index -> true) + "}}";
-            case "/_cat/shards" ->
-                indices.stream().map(OddIndicesPollTest::row).collect(Collectors.joining(",", "[", "]"));
+            case "/_cluster/state/blocks" ->
+                "{\"cluster_name\":\"search\",\"blocks\":{\"indices\":"
+                        + byName(index -> index.kind == Kind.METADATA_BLOCK, index -> "{\"9\":{\"retryable\":false}}")
+                        + "}}";
             case "/_nodes/stats/indices/store" ->
                 """
                     {"_nodes":{"total":1,"successful":1,"failed":0},"nodes":{"n1":{"name":"a1","indices":{"shards":%s}}}}
                     """.formatted(byName(index -> true, index -> """
                     [{"0":{"routing":{"state":"STARTED","primary":true},"store":{"size_in_bytes":%s}}}]
                     """.formatted(index.size)));
-            default -> """
-                    {"cluster_name":"search","master_node":"n1",
-                    "nodes":{"n1":{"name":"a1","ephemeral_id":"e","roles":["data","master"],"attributes":{%s}}},
-                    "metadata":{"cluster_uuid":"u","cluster_uuid_committed":true,"cluster_coordination":{
-                    "last_committed_config":["n1"],"voting_config_exclusions":[]}},"routing_table":{"indices":%s}}
-                    """.formatted(attributes, byName(index -> true, index -> """
-                    {"shards":{"0":[{"state":"STARTED","primary":true,"node":"%s","relocating_node":null,"shard":0,
-                    "index":"%s"}]}}""".formatted(index.node, index.name)));
+            default -> state("");
         };
     }
 
-    private static String row(Index index) {
+    private String state(String metadata) {
         return """
-                {"index":"%s","shard":"0","prirep":"p","state":"STARTED","node":"a1","store":%s}
-                """.formatted(index.name, index.kind == Kind.HIDDEN ? "null" : "\"" + index.size + "\"");
+                {"cluster_name":"search","cluster_uuid":"u","master_node":"n1",
+                "nodes":{"n1":{"name":"a1","ephemeral_id":"e","roles":["data","master"],"attributes":{%s}}},
+                "metadata":{"cluster_uuid":"u","cluster_coordination":{
+                "last_committed_config":["n1"],"voting_config_exclusions":[]}%s},"routing_table":{"indices":%s}}
+                """.formatted(attributes, metadata, byName(index -> true, index -> """
+                {"shards":{"0":[{"state":"STARTED","primary":true,"node":"%s","relocating_node":null,"shard":0,
+                "index":"%s"}]}}""".formatted(index.node, index.name)));
     }
 
     private String settings(Predicate<Index> listed) {

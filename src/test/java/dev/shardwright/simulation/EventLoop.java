@@ -44,7 +44,7 @@ final class EventLoop {
 
     void setFaultRates(FaultRates faultRates) {
         world.interruptions().setFaultRates(faultRates.apiErrors(), faultRates.crashes());
-        world.api().setFaultRates(faultRates.failures(), faultRates.gaps());
+        world.api().setFaultRates(faultRates);
         world.operator().setFaultRates(faultRates.lag(), faultRates.hanging());
         if (faultRates.isLate()) {
             world.trace().count(Fault.LATE_EVENTS);

@@ -14,6 +14,8 @@ public enum Fault {
     GAP,
     /** Elasticsearch accepted a request and never answered. */
     HANGING,
+    /** A node answered from an earlier cluster state. */
+    EARLIER_STATE,
     /** Kubernetes events arrive seconds late. */
     LATE_EVENTS,
     /** A Kubernetes node failed. */

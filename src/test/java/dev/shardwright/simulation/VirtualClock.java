@@ -1,5 +1,6 @@
 package dev.shardwright.simulation;
 
+import dev.shardwright.cluster.observation.PollScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,6 +37,13 @@ public final class VirtualClock implements InstantSource {
     /** Adds an event that happens after this time. */
     public void after(Duration delay, Runnable what) {
         after(delay.toMillis(), what);
+    }
+
+    /** Adds an event that can be cancelled. */
+    public PollScheduler.Timer timer(Duration delay, Runnable what) {
+        Event event = new Event(now + Math.max(0, delay.toMillis()), order++, what);
+        events.add(event);
+        return () -> events.remove(event);
     }
 
     /** Runs the next event. If no event is due by {@code until}, sets the time to {@code until} and returns false. */

@@ -74,9 +74,9 @@ public final class ClusterReadings {
         BUDGET,
         /** Health and view. */
         MEMBERS,
-        /** The same, shards and settings. */
+        /** Health, view, shards and settings. */
         SHARDS,
-        /** The same, disks and the sizes of shards. */
+        /** Also disks and the sizes of shards. */
         SIZES;
 
         boolean hasDetails() {
@@ -99,8 +99,8 @@ public final class ClusterReadings {
             Optional<Failure<?>> failure =
                     switch (part) {
                         case HEALTH -> take(api.health(), value -> use(new Read<>(asked, value)));
-                        case VIEW -> take(api.view(), value -> use(asked, value));
-                        case DETAILS -> take(detailsReader.read(api, depth == Depth.SIZES), this::use);
+                        case VIEW -> take(api.currentView(lastMaster()), value -> use(asked, value));
+                        case DETAILS -> take(readDetails(api, depth), reading -> reading.ifPresent(this::use));
                         case VERSIONS -> take(api.versions(), this::use);
                         case DYNAMIC_SETTINGS -> take(api.dynamicSettings(), setups::use);
                     };
@@ -206,11 +206,18 @@ public final class ClusterReadings {
             }
         }
         if (depth.hasDetails()) {
-            due.remove(Part.VIEW);
             due.add(Part.DETAILS);
         } else {
             detailsReader.forget();
         }
+    }
+
+    private Reply<Optional<DetailsReader.Reading>> readDetails(ElasticsearchApi api, Depth depth) {
+        return detailsReader.read(api, view.orElseThrow().value, health.orElseThrow().value, depth == Depth.SIZES);
+    }
+
+    private Optional<String> lastMaster() {
+        return view.flatMap(last -> last.value.masterNodeName());
     }
 
     private boolean someVersionUnknown() {
@@ -218,7 +225,7 @@ public final class ClusterReadings {
     }
 
     private void use(Read<ClusterHealth> read) {
-        if (!due.contains(Part.DETAILS) && (health.isEmpty() || changed(health.get().value, read.value))) {
+        if (health.isEmpty() || changed(health.get().value, read.value)) {
             due.add(Part.VIEW);
         }
         if (health.filter(last -> last.value.status() != read.value.status()).isPresent()) {

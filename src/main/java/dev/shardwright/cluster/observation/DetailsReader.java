@@ -2,11 +2,14 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.StateApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,14 +21,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reads the shards and settings of one cluster. The two large parts of the cluster state, the routing table and the
- * settings of indices, are read again only if the state has changed. Not thread-safe.
+ * Reads the shards and settings of one cluster, from its elected master. The two large parts, the routing table and the
+ * settings of indices, are read again only if the cluster state has changed. Not thread-safe.
  */
 final class DetailsReader {
     /** The node that sent the settings of indices may have been another one, with an earlier state. */
     private static final Duration LONGEST_USE = Duration.ofMinutes(1);
 
     private final InstantSource clock;
+    private final IndexSettingsReader indexSettings = new IndexSettingsReader();
     private Optional<State> last = Optional.empty();
 
     DetailsReader(InstantSource clock) {
@@ -42,6 +46,8 @@ final class DetailsReader {
             ShardTable shards,
             Map<String, IndexInfo> indices) {}
 
+    private record Allocation(ClusterSettings settings, State state) {}
+
     private record Sizes(ShardTable shards, Map<String, NodeDisk> disks) {}
 
     private record Place(String index, int shard, boolean primary, Optional<String> node) {
@@ -51,27 +57,50 @@ final class DetailsReader {
     }
 
     /**
-     * Settings are read before shards, so that a drain that they show was in force when the shards were read.
+     * The answer is empty if it is not known to be current: see {@link CurrentStateRule}.
      *
+     * @param view names the master
+     * @param health was read just before
      * @param sized whether disks and the sizes of shards are read too
      */
-    Reply<Reading> read(ElasticsearchApi api, boolean sized) {
+    Reply<Optional<Reading>> read(ElasticsearchApi api, ClusterView view, ClusterHealth health, boolean sized) {
         Instant asked = clock.instant();
+        return current(api, view, health, asked)
+                .then(current -> current.isEmpty()
+                        ? Reply.answer(Optional.empty())
+                        : completed(api, current.get(), sized, asked));
+    }
+
+    /** Another node is asked if the master does not answer: its HTTP port may be what a restart has to repair. */
+    private Reply<Optional<Allocation>> current(
+            ElasticsearchApi api, ClusterView view, ClusterHealth health, Instant asked) {
+        Optional<StateApi> master = view.masterNodeName().flatMap(api::stateOf);
+        if (master.isPresent() && allocation(master.get(), asked) instanceof Reply.Answer<Allocation>(var read)) {
+            boolean isCurrent = CurrentStateRule.isOfMaster(view.masterNodeName(), read.state.view);
+            return Reply.answer(isCurrent ? Optional.of(read) : Optional.empty());
+        }
+        return allocation(api, asked).then(read -> {
+            boolean isCurrent = CurrentStateRule.agreesWith(health, read.state.view, read.state.shards);
+            return Reply.answer(isCurrent ? Optional.of(read) : Optional.empty());
+        });
+    }
+
+    /** Settings are read before shards, so that a drain that they show was in force when the shards were read. */
+    private Reply<Allocation> allocation(StateApi api, Instant asked) {
         return api.settings().then(settings -> state(api, asked).then(state -> {
             last = Optional.of(state);
-            Reply<Sizes> sizes = sized ? sizes(api, state.shards) : Reply.answer(new Sizes(state.shards, Map.of()));
-            return sizes.then(known -> api.shutdowns()
-                    .then(shutdowns -> Reply.answer(new Reading(
-                            state.view,
-                            new Details(
-                                    asked,
-                                    known.shards,
-                                    state.indices,
-                                    settings,
-                                    known.disks,
-                                    shutdowns,
-                                    sized,
-                                    Duration.between(asked, clock.instant()))))));
+            return Reply.answer(new Allocation(settings, state));
+        }));
+    }
+
+    private Reply<Optional<Reading>> completed(ElasticsearchApi api, Allocation read, boolean sized, Instant asked) {
+        State state = read.state;
+        Reply<Sizes> sizes = sized ? sizes(api, state.shards) : Reply.answer(new Sizes(state.shards, Map.of()));
+        return sizes.then(known -> api.shutdowns().then(shutdowns -> {
+            Duration took = Duration.between(asked, clock.instant());
+            Details details =
+                    new Details(asked, known.shards, state.indices, read.settings, known.disks, shutdowns, sized, took);
+            return Reply.answer(Optional.of(new Reading(state.view, details)));
         }));
     }
 
@@ -80,7 +109,7 @@ final class DetailsReader {
         last = Optional.empty();
     }
 
-    private Reply<State> state(ElasticsearchApi api, Instant asked) {
+    private Reply<State> state(StateApi api, Instant asked) {
         Optional<State> usable = last.filter(state -> state.version.isPresent())
                 .filter(state -> Duration.between(state.at, asked).abs().compareTo(LONGEST_USE) < 0);
         if (usable.isEmpty()) {
@@ -91,14 +120,13 @@ final class DetailsReader {
                         version.equals(usable.get().version) ? Reply.answer(usable.get()) : wholeState(api, asked));
     }
 
-    private static Reply<State> wholeState(ElasticsearchApi api, Instant asked) {
-        return api.state().then(state -> api.indices()
-                .then(indices -> Reply.answer(new State(
-                        asked,
-                        state.version(),
-                        state.view(),
-                        new ShardTable(state.shards()),
-                        byName(indices, IndexInfo::name)))));
+    private Reply<State> wholeState(StateApi api, Instant asked) {
+        return api.state().then(state -> {
+            ShardTable shards = new ShardTable(state.shards());
+            return indexSettings
+                    .read(api, shards, asked)
+                    .then(indices -> Reply.answer(new State(asked, state.version(), state.view(), shards, indices)));
+        });
     }
 
     private static Reply<Sizes> sizes(ElasticsearchApi api, ShardTable shards) {

@@ -36,9 +36,9 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
         STEADY(Duration.ofSeconds(10), Depth.BUDGET),
         /** The health and the nodes every second. */
         ACTIVE(Duration.ofSeconds(1), Depth.MEMBERS),
-        /** The same, shards and settings, because nodes are restarted. */
+        /** Health, nodes, shards and settings every second, because nodes are restarted. */
         RESTARTING(Duration.ofSeconds(1), Depth.SHARDS),
-        /** The same, disks and the sizes of shards, because shards may have to move. */
+        /** Also disks and the sizes of shards, because shards may have to move. */
         CHANGING(Duration.ofSeconds(1), Depth.SIZES);
 
         private final Duration interval;
@@ -69,10 +69,11 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
      */
     public ElasticsearchMonitor(
             InstantSource clock, Function<Target, ElasticsearchApi.Connection> factory, Consumer<ResourceID> listener) {
-        this(clock, factory, listener, PollScheduler.real());
+        this(clock, factory, listener, new PollThreads());
     }
 
-    ElasticsearchMonitor(
+    /** A monitor whose polls run on this scheduler. */
+    public ElasticsearchMonitor(
             InstantSource clock,
             Function<Target, ElasticsearchApi.Connection> factory,
             Consumer<ResourceID> listener,
@@ -85,7 +86,8 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
 
     /** Starts to poll a cluster, or changes how. It is cheap and idempotent: call it at every reconcile. */
     public void watch(ResourceID cluster, Target target, PollMode pollMode) {
-        clusters.computeIfAbsent(cluster, this::newWatch).configure(target, pollMode);
+        clusters.computeIfAbsent(cluster, id -> new ElasticsearchWatch(id, target, pollMode, factory, scheduler, clock, () -> reportChange(id)))
+                .configure(target, pollMode);
     }
 
     /** The current facts; {@link ElasticsearchFacts#NONE} for a cluster that is not polled or was not asked yet. */
@@ -119,19 +121,9 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
     /** Stops all polls. */
     @Override
     public void close() {
-        scheduler.scheduler().shutdownNow();
+        scheduler.close();
         clusters.values().forEach(ElasticsearchWatch::end);
         clusters.clear();
-    }
-
-    private ElasticsearchWatch newWatch(ResourceID id) {
-        String name = id.getNamespace().orElse("") + "/" + id.getName();
-        return new ElasticsearchWatch(
-                new ElasticsearchReader(name, clock, factory),
-                new StepRunner(name, clock),
-                scheduler.loggingFor(id),
-                clock,
-                () -> reportChange(id));
     }
 
     private void reportChange(ResourceID id) {

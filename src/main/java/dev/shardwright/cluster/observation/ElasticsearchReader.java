@@ -47,9 +47,14 @@ final class ElasticsearchReader {
         }
     }
 
-    /** See {@link ClusterReadings#healthChanged}. */
+    /** See {@link ClusterReadings#healthChanged}. An internal error counts as a change, and the poll then reports it. */
     boolean healthChanged(Target target) {
-        return readings.healthChanged(connection(target));
+        try {
+            return readings.healthChanged(connection(target));
+        } catch (RuntimeException | Error e) {
+            LOG.errorf(e, "internal error while checking the health of Elasticsearch cluster %s", cluster);
+            return true;
+        }
     }
 
     /** See {@link ClusterReadings#detailsTook}. */

@@ -4,6 +4,7 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,24 @@ public record RunningNode(String name, String uid, Optional<Endpoint> endpoint) 
     public static List<Pod> toAsk(List<Pod> pods) {
         List<Pod> ready = in(Set.of(State.Member), pods);
         return ready.isEmpty() ? in(Set.of(State.Unready, State.Joining), pods) : ready;
+    }
+
+    /**
+     * The pods that polls use: those of {@link #toAsk}, and that of the elected master. A master is not ready while its
+     * restart is registered or its pod is being deleted, and still has the only current cluster state.
+     */
+    public static List<Pod> toPoll(Observation seen) {
+        Optional<String> master = seen.elasticsearch().known().flatMap(ElasticsearchFacts.Known::masterNode);
+        List<Pod> pods = new ArrayList<>(toAsk(seen.pods()));
+        if (pods.isEmpty()) {
+            return pods;
+        }
+        for (Pod pod : in(Set.of(State.Unready, State.Joining, State.Leaving), seen.pods())) {
+            if (master.equals(Optional.of(pod.getMetadata().getName())) && !pods.contains(pod)) {
+                pods.add(pod);
+            }
+        }
+        return pods;
     }
 
     private static List<Pod> in(Set<State> states, List<Pod> pods) {

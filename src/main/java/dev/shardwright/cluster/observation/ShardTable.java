@@ -54,6 +54,16 @@ public final class ShardTable {
         return all;
     }
 
+    /** The names of the indices, sorted. */
+    List<String> indices() {
+        return byIndex.keySet().stream().sorted().toList();
+    }
+
+    /** The number of replicas of an index of this table. */
+    int replicas(String index) {
+        return byIndex.get(index).shards.values().iterator().next().size() - 1;
+    }
+
     /** Copies that are unassigned, recover or move. */
     public List<ShardCopy> notStarted() {
         return notStarted;

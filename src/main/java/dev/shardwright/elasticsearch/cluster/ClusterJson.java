@@ -10,9 +10,9 @@ import dev.shardwright.elasticsearch.answer.FlatSettings;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
-import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.ClusterState;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
+import dev.shardwright.elasticsearch.cluster.StateApi.ClusterState;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,17 +28,20 @@ public final class ClusterJson {
 
     private ClusterJson() {}
 
-    record State(
+    record View(
             String clusterName,
             Optional<String> masterNode,
             Map<String, Node> nodes,
             Metadata metadata,
-            Optional<Blocks> blocks,
-            Optional<String> stateUuid,
-            Optional<PolledShards> routingTable) {
+            Optional<Blocks> blocks) {
+
         /** The value for a cluster that has no UUID yet. */
         private static final String NOT_FORMED = "_na_";
 
+        /**
+         * A request that names an index does not say whether the UUID is committed. A node applies only committed states,
+         * and the commit of a state commits its UUID. So the UUID is committed if the state has a master.
+         */
         ClusterView view() {
             require(
                     masterNode.isEmpty() || nodes.containsKey(masterNode.get()),
@@ -51,29 +54,50 @@ public final class ClusterJson {
                     node.roles,
                     node.attributes.map(FlatSettings::values).orElse(Map.of()))));
             members.sort(Comparator.comparing(Member::name).thenComparing(Member::id));
+            Optional<String> uuid = Optional.of(metadata.clusterUuid).filter(text -> !text.equals(NOT_FORMED));
             return new ClusterView(
                     clusterName,
-                    Optional.of(metadata.clusterUuid).filter(uuid -> !uuid.equals(NOT_FORMED)),
-                    metadata.clusterUuidCommitted,
+                    uuid,
+                    uuid.isPresent() && masterNode.isPresent(),
                     masterNode.map(id -> nodes.get(id).name),
                     members,
                     metadata.clusterCoordination.lastCommittedConfig,
                     metadata.clusterCoordination.votingConfigExclusions,
                     blocks.map(Blocks::ofWrites).orElse(WriteBlocks.NONE));
         }
+    }
+
+    record Routing(
+            String clusterName,
+            String clusterUuid,
+            Optional<String> masterNode,
+            Map<String, Node> nodes,
+            Optional<Blocks> blocks,
+            Optional<String> stateUuid,
+            Optional<PolledShards> routingTable) {
 
         /** Empty if the answer has no routing table. */
-        Optional<ClusterState> withShards() {
+        Optional<Shards> shards() {
             Map<String, Optional<String>> names = new HashMap<>();
             nodes.forEach((id, node) -> names.put(id, Optional.of(node.name)));
-            return routingTable.map(table ->
-                    new ClusterState(view(), table.copies(names), new StateVersion(stateUuid, masterNode).text()));
+            return routingTable.map(table -> new Shards(this, table.copies(names)));
         }
 
-        ClusterState withRequiredShards() {
-            return withShards().orElseThrow(() -> new MalformedAnswerException("routing_table is missing"));
+        Shards requiredShards() {
+            return shards().orElseThrow(() -> new MalformedAnswerException("routing_table is missing"));
         }
     }
+
+    record Shards(Routing answer, List<ShardCopy> copies) {
+        /** The voting configuration may be of a later state. The next check of the version then reads both again. */
+        ClusterState with(Votes votes) {
+            require(votes.metadata.clusterUuid.equals(answer.clusterUuid), "two clusters have answered");
+            View view = new View(answer.clusterName, answer.masterNode, answer.nodes, votes.metadata, answer.blocks);
+            return new ClusterState(view.view(), copies, new StateVersion(answer.stateUuid, answer.masterNode).text());
+        }
+    }
+
+    record Votes(Metadata metadata) {}
 
     /** A node that loses its master removes it from its own cluster state, and keeps the UUID of that state. */
     record StateVersion(Optional<String> stateUuid, Optional<String> masterNode) {
@@ -105,7 +129,7 @@ public final class ClusterJson {
 
     record Node(String name, String ephemeralId, List<String> roles, Optional<FlatSettings> attributes) {}
 
-    record Metadata(String clusterUuid, boolean clusterUuidCommitted, Coordination clusterCoordination) {}
+    record Metadata(String clusterUuid, Coordination clusterCoordination) {}
 
     record Coordination(List<String> lastCommittedConfig, List<VotingExclusion> votingConfigExclusions) {}
 
@@ -157,40 +181,15 @@ public final class ClusterJson {
         }
     }
 
-    /** The UUID distinguishes a cluster without indices from an incomplete answer. */
-    record Indices(WithIndices metadata) {
-        record WithIndices(String clusterUuid, Optional<Map<String, Fallible<IndexSettings>>> indices) {}
-
-        List<IndexInfo> readable() {
-            return metadata.indices.orElse(Map.of()).entrySet().stream()
-                    .flatMap(index -> index.getValue().map(settings -> settings.of(index.getKey())).value().stream())
-                    .toList();
-        }
-    }
-
-    record IndexSettings(FlatSettings settings) {
-        IndexInfo of(String index) {
-            return new IndexInfo(
-                    index,
-                    settings.number("index.number_of_replicas"),
-                    !settings.value("index.auto_expand_replicas")
-                            .orElse("false")
-                            .equals("false"),
-                    settings.value("index.version.created").map(version -> settings.number("index.version.created")),
-                    settings.below("index.routing.allocation."),
-                    settings.value("index.store.type").equals(Optional.of("snapshot")));
-        }
-    }
-
     /** The shards in the statistics of nodes. The filter removes {@code indices} of a node without shards. */
     record Sizes(@JsonProperty("_nodes") ResponseCount asked, Optional<Map<String, SizesOfNode>> nodes) {
         record SizesOfNode(String name, Optional<ByIndex> indices) {}
 
         record ByIndex(Map<String, Fallible<List<Map<Integer, SizedCopy>>>> shards) {}
 
-        record SizedCopy(Routing routing, Store store) {}
+        record SizedCopy(Place routing, Store store) {}
 
-        record Routing(ShardCopy.State state, boolean primary) {}
+        record Place(ShardCopy.State state, boolean primary) {}
 
         record Store(long sizeInBytes) {}
 

@@ -14,13 +14,37 @@ import java.util.Set;
  * Requests to an Elasticsearch cluster that the operator runs. A call never throws. It returns a complete answer or the
  * reason why there is none. It blocks for at most 5 seconds, or up to 60 where the work grows with the cluster.
  */
-public interface ElasticsearchApi {
+public interface ElasticsearchApi extends StateApi {
 
-    /** Health and shard counters. */
+    /** Health and shard counters. They come from the elected master in all versions. */
     Reply<ClusterHealth> health();
 
-    /** Identity, nodes and voting configuration. */
-    Reply<ClusterView> view();
+    /** The cluster state as this node has it; empty if the address of the node is not known. */
+    Optional<StateApi> stateOf(String nodeName);
+
+    /** The view of the elected master. If that does not answer, the view of any node. */
+    default Reply<ClusterView> currentView() {
+        return currentView(Optional.empty());
+    }
+
+    /** @param lastMaster is asked first, so that one request is enough while it stays the master */
+    default Reply<ClusterView> currentView(Optional<String> lastMaster) {
+        Optional<ClusterView> ofLast = viewOfMaster(lastMaster);
+        if (ofLast.isPresent()) {
+            return Reply.answer(ofLast.get());
+        }
+        return view().then(any -> Reply.answer(
+                any.masterNodeName().equals(lastMaster)
+                        ? any
+                        : viewOfMaster(any.masterNodeName()).orElse(any)));
+    }
+
+    /** Empty if this node does not answer, or is not the master. */
+    private Optional<ClusterView> viewOfMaster(Optional<String> node) {
+        return node.flatMap(this::stateOf)
+                .flatMap(state -> state.view().asOptional())
+                .filter(view -> view.masterNodeName().equals(node));
+    }
 
     /** The version of each node. A node that did not answer is missing: its version is unknown. */
     Reply<List<NodeVersion>> versions();
@@ -30,18 +54,6 @@ public interface ElasticsearchApi {
 
     /** The persistent and transient settings of the cluster, with the value that is in force. */
     Reply<Map<String, String>> dynamicSettings();
-
-    /** The view and every copy of every shard, both of the same cluster state. Sizes are not known. */
-    Reply<ClusterState> state();
-
-    /** A text that changes with each change of the cluster state; empty if the cluster has no master. */
-    Reply<Optional<String>> stateVersion();
-
-    /** Settings below cluster.routing.allocation, with defaults. */
-    Reply<ClusterSettings> settings();
-
-    /** All indices, also hidden, closed and system ones. An index whose settings cannot be read is missing. */
-    Reply<List<IndexInfo>> indices();
 
     /** Disks of the data nodes. A node that did not answer is missing. */
     Reply<List<NodeDisk>> disks();
@@ -81,9 +93,6 @@ public interface ElasticsearchApi {
 
     /** The certificates that the node at this endpoint has loaded. */
     Reply<List<NodeCertificate>> certificates(Endpoint node);
-
-    /** @param version see {@link #stateVersion} */
-    record ClusterState(ClusterView view, List<ShardCopy> shards, Optional<String> version) {}
 
     /** The Elasticsearch version of a node, such as 9.5.3. */
     record NodeVersion(String id, String name, String version) {}

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,25 +31,17 @@ import java.util.stream.Stream;
  * Requests to a cluster that the operator runs. By default, a node without a master waits 30 seconds for one. The
  * timeouts in the addresses are shorter than those of this client, so that the reason is received.
  */
-public final class HttpElasticsearch implements ElasticsearchApi.Connection {
-    private static final String MEMBERS = "cluster_name,master_node,nodes.*.name,nodes.*.ephemeral_id,nodes.*.roles,"
-            + "nodes.*.attributes,metadata.cluster_uuid,metadata.cluster_uuid_committed,metadata.cluster_coordination,"
-            + ClusterJson.Blocks.FILTER;
+public final class HttpElasticsearch implements ElasticsearchApi.Connection, HttpState {
 
-    /**
-     * %5C. is an escaped dot, because flat keys contain dots. A section without a filter is there even when it is
-     * empty.
-     */
-    static final String SETTINGS = "/_cluster/settings?master_timeout=3s&include_defaults=true&flat_settings=true"
-            + "&filter_path=persistent,transient,defaults.cluster%5C.routing%5C.allocation%5C.*";
-
-    /** The same and cluster.max_shards_per_node. */
+    /** The settings for the allocation of shards, and cluster.max_shards_per_node. */
     public static final String SETTINGS_WITH_SHARD_LIMIT = SETTINGS + ",defaults.cluster%5C.max_shards_per_node";
 
     public static final String HEALTH = "/_cluster/health?master_timeout=3s&timeout=3s";
 
+    /** The parts of the indices are named, because those for vectors and completion visit the fields of each shard. */
     private static final String STATISTICS =
-            "/_nodes/stats/indices,os,process,jvm,thread_pool,fs,transport,breaker?timeout=3s&filter_path="
+            "/_nodes/stats/indices,os,process,jvm,thread_pool,fs,transport,breaker/docs,store,indexing,get,search,"
+                    + "refresh,flush,merge,translog,segments,fielddata,query_cache,request_cache?timeout=3s&filter_path="
                     + Stream.of(
                                     "name",
                                     "host",
@@ -67,15 +58,6 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                                     "breakers")
                             .map(field -> "nodes.*." + field)
                             .collect(Collectors.joining(","));
-
-    private static final String INDEX_SETTINGS = Stream.of(
-                    "number_of_replicas",
-                    "auto_expand_replicas",
-                    "version.created",
-                    "routing.allocation.*",
-                    "store.type")
-            .map(key -> "metadata.indices.*.settings." + ("index." + key).replace(".", "%5C."))
-            .collect(Collectors.joining(","));
 
     private static final String SIZES = Stream.of("routing.state", "routing.primary", "store.size_in_bytes")
             .map(field -> "nodes.*.indices.shards.*.*." + field)
@@ -109,6 +91,21 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
+    public <T> Reply<T> ask(Request<T> request) {
+        return client.ask(request);
+    }
+
+    @Override
+    public Optional<StateApi> stateOf(String nodeName) {
+        return client.endpointOf(nodeName).map(endpoint -> new HttpState() {
+            @Override
+            public <T> Reply<T> ask(Request<T> request) {
+                return client.askAndStay(endpoint, request);
+            }
+        });
+    }
+
+    @Override
     public Reply<ClusterHealth> health() {
         return client.ask(Request.get(HEALTH, ClusterHealth.class, health -> health));
     }
@@ -125,16 +122,6 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
                         JsonNode.class,
                         answer -> new Statistics(
                                 cluster, answer.path("nodes").valueStream().toList()))));
-    }
-
-    /** The answer is small, but Elasticsearch writes the metadata of all indices before it applies the filter. */
-    @Override
-    public Reply<ClusterView> view() {
-        return client.ask(Request.get(
-                        "/_cluster/state/master_node,nodes,metadata,blocks?master_timeout=3s&filter_path=" + MEMBERS,
-                        ClusterJson.State.class,
-                        ClusterJson.State::view)
-                .as(Kind.SLOW));
     }
 
     @Override
@@ -157,52 +144,6 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<Map<String, String>> dynamicSettings() {
         return client.ask(DynamicSettings.request());
-    }
-
-    /**
-     * Elasticsearch leaves an empty routing table out when a filter reaches into it. Such an answer looks like an
-     * incomplete one, so the table is then requested without a filter.
-     */
-    @Override
-    public Reply<ClusterState> state() {
-        return state(PolledShards.FILTER, ClusterJson.State::withShards).then(state -> state.map(Reply::answer)
-                .orElseGet(() -> state("routing_table", ClusterJson.State::withRequiredShards)));
-    }
-
-    private <T> Reply<T> state(String shards, Function<ClusterJson.State, T> meaning) {
-        return client.ask(Request.get(
-                        "/_cluster/state/version,master_node,nodes,metadata,blocks,routing_table?master_timeout=3s"
-                                + "&filter_path=state_uuid," + MEMBERS + "," + shards,
-                        ClusterJson.State.class,
-                        meaning)
-                .as(Kind.TABLE));
-    }
-
-    @Override
-    public Reply<Optional<String>> stateVersion() {
-        return client.ask(Request.get(
-                "/_cluster/state/version,master_node?master_timeout=3s&filter_path=state_uuid,master_node",
-                ClusterJson.StateVersion.class,
-                ClusterJson.StateVersion::text));
-    }
-
-    @Override
-    public Reply<ClusterSettings> settings() {
-        return client.ask(Request.get(SETTINGS, SettingsJson.class, SettingsJson::allocation));
-    }
-
-    /**
-     * Only the cluster state has all indices. {@code /_all/_settings} leaves out some system indices, writes a deprecation
-     * warning for the others, and is refused if one index has a metadata block.
-     */
-    @Override
-    public Reply<List<IndexInfo>> indices() {
-        return client.ask(Request.get(
-                        "/_cluster/state/metadata?master_timeout=3s&flat_settings=true"
-                                + "&filter_path=metadata.cluster_uuid," + INDEX_SETTINGS,
-                        ClusterJson.Indices.class,
-                        ClusterJson.Indices::readable)
-                .as(Kind.TABLE));
     }
 
     @Override

@@ -24,6 +24,10 @@ public record IndexInfo(
         allocation = Map.copyOf(allocation);
     }
 
+    public IndexInfo withReplicas(int number) {
+        return new IndexInfo(name, number, autoExpands, createdVersion, allocation, mounted);
+    }
+
     /** An index whose data is on the nodes. */
     public IndexInfo(
             String name,

@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.RawError;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.aws.AwsSignature;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.network.Connections;
 import dev.shardwright.elasticsearch.network.HttpProxies;
 import dev.shardwright.elasticsearch.network.RequestCredentials;
@@ -76,9 +77,25 @@ public final class ClusterClient {
         state.connections().ifPresent(Connections::abort);
     }
 
+    /** The endpoint of the target whose host name is that of this pod. */
+    public synchronized Optional<Endpoint> endpointOf(String pod) {
+        return state.target().endpoints().stream()
+                .filter(endpoint -> endpoint.isOf(pod))
+                .findFirst();
+    }
+
     /** Sends a request to any node. */
     public <T> Reply<T> ask(Request<T> request) {
         return ask(Optional.empty(), request);
+    }
+
+    /** Sends a request to this node only. If it answers, it also gets the next requests, so one connection is enough. */
+    public <T> Reply<T> askAndStay(Endpoint endpoint, Request<T> request) {
+        Reply<T> reply = askOnly(endpoint, request);
+        if (reply instanceof Reply.Answer) {
+            prefer(endpoint);
+        }
+        return reply;
     }
 
     /** Sends a request to this node only. */

@@ -59,6 +59,11 @@ public final class ExactNameClient {
     /** Divides the names among as many requests as necessary, because the length of an address is limited. */
     public <T> Reply<Outcome<List<T>>> askInParts(
             List<String> names, Function<List<String>, Request<List<T>>> request) {
+        return askAll(parts(names).stream().map(request).toList(), names);
+    }
+
+    /** The names in groups, each of which fits into an address. */
+    public static List<List<String>> parts(List<String> names) {
         List<List<String>> parts = new ArrayList<>();
         int room = 0;
         for (String name : new LinkedHashSet<>(names)) {
@@ -70,7 +75,7 @@ public final class ExactNameClient {
             parts.getLast().add(name);
             room -= length;
         }
-        return askAll(parts.stream().map(request).toList(), names);
+        return parts;
     }
 
     /** Sends one request after the other. The first refusal or failure is the result. */

@@ -11,6 +11,8 @@ import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.http.ClusterClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Request;
@@ -96,7 +98,7 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                 Nodes.class,
                 all -> all);
         return client.ask(request)
-                .then(nodes -> cluster.indices().then(indices -> settings().then(settings -> {
+                .then(nodes -> indices().then(indices -> settings().then(settings -> {
                     Map<String, String> versions = new TreeMap<>();
                     Set<String> plugins = new TreeSet<>();
                     for (Node one : nodes.nodes().values()) {
@@ -107,6 +109,12 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                     settings.path("transient").fieldNames().forEachRemaining(temporary::add);
                     return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary));
                 })));
+    }
+
+    private Reply<List<IndexInfo>> indices() {
+        return cluster.state()
+                .then(state -> cluster.indicesWithMappings(
+                        state.shards().stream().map(ShardCopy::index).distinct().toList()));
     }
 
     private record Nodes(Map<String, Node> nodes) {}

@@ -33,6 +33,11 @@ public record Endpoint(String hostName, Optional<String> address, int port) {
         return new Endpoint(hostName, Optional.empty(), port);
     }
 
+    /** Whether this is the port of the pod with this name. */
+    public boolean isOf(String pod) {
+        return hostName.startsWith(pod + ".");
+    }
+
     /** The host and the port as in a URL, and the IP address if it is set. */
     public String shown(boolean tls, String prefix) {
         String host = hostName.contains(":") ? "[" + hostName + "]" : hostName;

@@ -47,7 +47,7 @@ class ElasticsearchChangesTest {
             time,
             target -> fake,
             notifications::add,
-            new PollScheduler(new VirtualScheduler(time), Runnable::run, () -> 0));
+            new VirtualScheduler(time, () -> 0));
 
     @AfterEach
     void close() {
@@ -61,7 +61,7 @@ class ElasticsearchChangesTest {
         watch(PollMode.CHANGING);
         time.advance(Duration.ZERO);
         assertThat(fake.names())
-                .containsExactly("health", "settings", "state", "indices", "disks", "sizes", "shutdowns");
+                .containsExactly("health", "view", "settings", "state", "indices", "disks", "sizes", "shutdowns");
         assertThat(details()).isPresent();
         watch(PollMode.ACTIVE);
         time.advance(SECOND);
@@ -113,7 +113,7 @@ class ElasticsearchChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"health", "settings", "state", "indices", "disks", "sizes", "shutdowns"})
+    @ValueSource(strings = {"health", "view", "settings", "state", "indices", "disks", "sizes", "shutdowns"})
     void factsAreNotFreshIfOneRequestFails(String part) {
         settle(PollMode.CHANGING);
         fake.failures.put(part, FailureKind.TIMED_OUT);
@@ -131,7 +131,7 @@ class ElasticsearchChangesTest {
         request(DRAIN);
         assertThat(fake.names()).as("the caller does not wait").isEmpty();
         time.advance(Duration.ZERO);
-        assertThat(fake.names()).startsWith("drain", "health", "settings", "state");
+        assertThat(fake.names()).startsWith("drain", "health", "view", "settings", "state");
         assertThat(details().orElseThrow().settings().draining()).containsExactly("d-0");
     }
 

@@ -385,7 +385,7 @@ class ElasticsearchMonitorTest {
     }
 
     private ElasticsearchMonitor monitor(DoubleSupplier random) {
-        scheduler = new VirtualScheduler(time);
+        scheduler = new VirtualScheduler(time, random);
         return new ElasticsearchMonitor(
                 time,
                 target -> {
@@ -393,7 +393,7 @@ class ElasticsearchMonitorTest {
                     return fake;
                 },
                 notifications::add,
-                new PollScheduler(scheduler, Runnable::run, random));
+                scheduler);
     }
 
     /** Watches until the first poll is done, and then clears the recorded requests. */

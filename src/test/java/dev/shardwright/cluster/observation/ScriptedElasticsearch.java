@@ -13,7 +13,6 @@ import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
-import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.ClusterState;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
@@ -21,6 +20,8 @@ import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.StateApi;
+import dev.shardwright.elasticsearch.cluster.StateApi.ClusterState;
 import dev.shardwright.elasticsearch.cluster.Statistics;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.elasticsearch.target.Endpoint;
@@ -58,6 +59,12 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     Set<String> draining = Set.of();
     Set<String> shardsOn = Set.of("d-0");
     List<IndexInfo> indices = List.of(new IndexInfo("books", 0, false, Optional.of(8537000), Map.of()));
+    List<IndexInfo> systemIndices = List.of();
+    Optional<StateApi> master = Optional.empty(); // empty if all nodes answer alike
+    boolean hasMasterAddress = true;
+    String masterName = "m-0";
+    int activeShards = 1;
+    int unassignedShards;
     List<VotingExclusion> exclusions = List.of();
     Optional<Long> shardSize = Optional.of(77L);
     WriteBlocks writeBlocks = WriteBlocks.NONE;
@@ -84,22 +91,22 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                         false,
                         nodes.size(),
                         1,
-                        5,
-                        0,
-                        initializingShards,
-                        0,
+ activeShards,
+ 0,
+ initializingShards,
+ unassignedShards,
                         0,
                         0));
     }
 
     @Override
     public Reply<ClusterView> view() {
-        return reply("view", currentView());
+        return reply("view", members());
     }
 
-    private ClusterView currentView() {
+    private ClusterView members() {
         return new ClusterView(
-                "es", Optional.of("uuid"), true, Optional.of("m-0"), nodes, List.of("id-m-0"), exclusions, writeBlocks);
+                "es", Optional.of("uuid"), true, Optional.of(masterName), nodes, List.of("id-m-0"), exclusions, writeBlocks);
     }
 
     @Override
@@ -107,7 +114,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
         return reply(
                 "state",
                 new ClusterState(
-                        currentView(),
+                        members(),
                         shardsOn.stream()
                                 .map(node -> shard(node, Optional.empty()))
                                 .toList(),
@@ -127,7 +134,17 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
-    public Reply<List<IndexInfo>> indices() {
+    public Optional<StateApi> stateOf(String nodeName) {
+        return master.or(() -> Optional.of(this)).filter(any -> hasMasterAddress);
+    }
+
+    @Override
+    public Reply<List<IndexInfo>> indicesWithMappings(List<String> names) {
+        return reply("mappings", systemIndices);
+    }
+
+    @Override
+    public Reply<List<IndexInfo>> indices(List<String> all) {
         return reply("indices", indices);
     }
 

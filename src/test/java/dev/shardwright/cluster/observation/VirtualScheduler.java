@@ -1,52 +1,47 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.simulation.VirtualClock;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Delayed;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
-/** Runs its tasks as events of a virtual clock. */
-final class VirtualScheduler extends ScheduledThreadPoolExecutor {
+/** Runs timers as events of a virtual clock, and jobs at once. */
+final class VirtualScheduler implements PollScheduler {
     private final List<Instant> scheduled = new ArrayList<>();
     private final VirtualClock clock;
+    private final DoubleSupplier random;
 
-    VirtualScheduler(VirtualClock clock) {
-        super(0);
+    VirtualScheduler(VirtualClock clock, DoubleSupplier random) {
         this.clock = clock;
+        this.random = random;
     }
 
-    /** The times of all tasks so far. */
+    /** The times of all timers so far. */
     List<Instant> scheduled() {
         return scheduled;
     }
 
     @Override
-    public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
-        Task task = new Task(command);
-        scheduled.add(clock.instant().plusMillis(unit.toMillis(delay)));
-        clock.after(unit.toMillis(delay), task);
-        return task;
+    public Timer schedule(Duration delay, Runnable task) {
+        scheduled.add(clock.instant().plusMillis(delay.toMillis()));
+        return clock.timer(delay, task);
     }
 
-    /** The event of a cancelled task does nothing. */
-    private static final class Task extends FutureTask<Void> implements ScheduledFuture<Void> {
-        Task(Runnable command) {
-            super(command, null);
-        }
-
-        @Override
-        public long getDelay(TimeUnit unit) {
-            return 0;
-        }
-
-        @Override
-        public int compareTo(Delayed other) {
-            return 0;
-        }
+    @Override
+    public <T> void work(ResourceID cluster, Supplier<T> job, Consumer<T> then) {
+        then.accept(job.get());
     }
+
+    @Override
+    public double random() {
+        return random.getAsDouble();
+    }
+
+    @Override
+    public void close() {}
 }

@@ -30,7 +30,7 @@ class WaitingForNodesTest {
     private final VirtualClock time = new VirtualClock();
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
     private final ElasticsearchMonitor monitor = new ElasticsearchMonitor(
-            time, target -> fake, changed -> {}, new PollScheduler(new VirtualScheduler(time), Runnable::run, () -> 0));
+            time, target -> fake, changed -> {}, new VirtualScheduler(time, () -> 0));
 
     @BeforeEach
     void readOnce() {
@@ -48,7 +48,7 @@ class WaitingForNodesTest {
     @Test
     void unchangedStateIsNotReadAgainAndItsFactsAreCurrent() {
         time.advance(Duration.ofSeconds(59));
-        assertThat(fake.names()).containsOnly("health", "settings", "version", "shutdowns");
+        assertThat(fake.names()).containsOnly("health", "view", "settings", "version", "shutdowns");
         assertThat(details().at()).isEqualTo(time.instant());
         assertThat(details().shards()).hasSize(1);
         assertThat(details().sized()).isFalse();

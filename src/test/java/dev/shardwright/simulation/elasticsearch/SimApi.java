@@ -9,32 +9,34 @@ import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
-import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.ClusterState;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
-import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.StateApi;
+import dev.shardwright.elasticsearch.cluster.StateApi.ClusterState;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.simulation.Fault;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
+import dev.shardwright.simulation.story.FaultRates;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The Elasticsearch API as the operator uses it: through the nodes that it knows, with every kind of failure. */
-public final class SimApi implements ElasticsearchApi {
+public final class SimApi implements ElasticsearchApi, SimState {
     private static final List<FailureKind> PROBLEMS = List.of(FailureKind.values());
 
+    private final VirtualClock clock;
     private final SeededRandom random;
     private final Trace trace;
     private final SimElasticsearch cluster;
@@ -44,8 +46,11 @@ public final class SimApi implements ElasticsearchApi {
     private final Set<String> withoutSize = new HashSet<>();
     private int failures;
     private int gaps;
+    private int lagging;
+    private Optional<EarlierState> earlier = Optional.empty();
     private final Cached<ClusterHealth> health = new Cached<>();
     private final Cached<ClusterView> view = new Cached<>();
+    private final Cached<ClusterState> state = new Cached<>();
     private final Cached<List<NodeVersion>> versions = new Cached<>();
     private final Cached<List<ShardCopy>> shards = new Cached<>();
 
@@ -70,6 +75,7 @@ public final class SimApi implements ElasticsearchApi {
             SimElasticsearch cluster,
             String clusterName,
             boolean knowsShutdowns) {
+        this.clock = clock;
         this.random = random;
         this.trace = trace;
         this.cluster = cluster;
@@ -97,20 +103,75 @@ public final class SimApi implements ElasticsearchApi {
         endpoints = List.copyOf(nodes);
     }
 
-    /** Sets the percentage of requests that fail, and the percentage of responses that omit a node. */
-    public void setFaultRates(int failurePercent, int gapPercent) {
-        failures = failurePercent;
-        gaps = gapPercent;
+    /** Sets how often requests fail, responses omit a node, and a node begins to answer from an earlier state. */
+    public void setFaultRates(FaultRates rates) {
+        failures = rates.failures();
+        gaps = rates.gaps();
+        lagging = rates.lagging();
     }
 
     @Override
     public Reply<ClusterHealth> health() {
+        if (lagging > 0 && random.between(1, 1_000) <= lagging) {
+            lag(random.between(5_000, EarlierState.LONGEST));
+        }
         return ask(() -> health.get(answers::health));
     }
 
+    /** The node that gets the requests applies no cluster state for this number of milliseconds. A master never lags. */
+    public void lag(int time) {
+        Optional<EsNode> node = reached(endpoints).filter(cluster::isReady);
+        if (node.isPresent() && cluster.master().isPresent() && !lags(node.get()) && !isMaster(node.get())) {
+            trace.count(Fault.EARLIER_STATE);
+            trace.log("elasticsearch", node.get().name(), " applies no cluster state for ", time, " ms");
+            earlier = Optional.of(new EarlierState(node.get(), clock.now() + time, current().copy()));
+        }
+    }
+
+    private boolean lags(EsNode node) {
+        return earlier.isPresent()
+                && earlier.get().node().equals(node)
+                && clock.now() < earlier.get().until()
+                && !isMaster(node);
+    }
+
+    private boolean isMaster(EsNode node) {
+        return cluster.master().equals(Optional.of(node));
+    }
+
     @Override
-    public Reply<ClusterView> view() {
-        return ask(() -> view.get(answers::view));
+    public <T> Reply<T> read(Function<NodeState, T> part) {
+        return read(endpoints, part);
+    }
+
+    @Override
+    public Optional<StateApi> stateOf(String nodeName) {
+        if (!endpoints.contains(nodeName)) {
+            return Optional.empty();
+        }
+        return Optional.of(new SimState() {
+            @Override
+            public <T> Reply<T> read(Function<NodeState, T> part) {
+                return SimApi.this.read(List.of(nodeName), part);
+            }
+        });
+    }
+
+    private <T> Reply<T> read(List<String> nodes, Function<NodeState, T> part) {
+        return ask(nodes, () -> part.apply(lags(reached(nodes).orElseThrow()) ? earlier.orElseThrow().state() : current()));
+    }
+
+    private NodeState current() {
+        return new NodeState(
+                () -> view.get(answers::view),
+                () -> state.get(() -> new ClusterState(
+                        view.get(answers::view),
+                        shards.get(answers::shards).stream()
+                                .map(copy -> copy.withBytes(Optional.empty()))
+                                .toList(),
+                        Optional.of("state " + cluster.version()))),
+                answers::settings,
+                answers::indices);
     }
 
     @Override
@@ -127,35 +188,6 @@ public final class SimApi implements ElasticsearchApi {
     @Override
     public Reply<Map<String, String>> dynamicSettings() {
         return ask(Map::of);
-    }
-
-    @Override
-    public Reply<ClusterState> state() {
-        return ask(() -> new ClusterState(
-                view.get(answers::view),
-                shards.get(answers::shards).stream()
-                        .map(copy -> copy.withBytes(Optional.empty()))
-                        .toList(),
-                version()));
-    }
-
-    @Override
-    public Reply<Optional<String>> stateVersion() {
-        return ask(this::version);
-    }
-
-    private Optional<String> version() {
-        return Optional.of("state " + cluster.version());
-    }
-
-    @Override
-    public Reply<ClusterSettings> settings() {
-        return ask(answers::settings);
-    }
-
-    @Override
-    public Reply<List<IndexInfo>> indices() {
-        return ask(answers::indices);
     }
 
     @Override
@@ -252,7 +284,11 @@ public final class SimApi implements ElasticsearchApi {
     }
 
     private <T> Reply<T> ask(Supplier<T> answer) {
-        return failure()
+        return ask(endpoints, answer);
+    }
+
+    private <T> Reply<T> ask(List<String> nodes, Supplier<T> answer) {
+        return failure(nodes)
                 .<Reply<T>>map(p -> new Reply.Failure<>(p, "simulated"))
                 .orElseGet(() -> new Reply.Answer<>(answer.get()));
     }
@@ -263,7 +299,7 @@ public final class SimApi implements ElasticsearchApi {
 
     /** Applies a change. The request can fail before or after the change takes effect. */
     private Reply<Done> apply(String what, BooleanSupplier change) {
-        Optional<FailureKind> before = failure();
+        Optional<FailureKind> before = failure(endpoints);
         if (before.isPresent()) {
             trace.log("operator", what, ": ", before.get());
             return new Reply.Failure<>(before.get(), "simulated");
@@ -278,16 +314,19 @@ public final class SimApi implements ElasticsearchApi {
         return done ? new Reply.Answer<>(new Done()) : new Reply.Failure<>(FailureKind.UNEXPECTED, "refused");
     }
 
-    private Optional<FailureKind> failure() {
-        if (endpoints.isEmpty()) {
+    private Optional<EsNode> reached(List<String> nodes) {
+        return nodes.stream().flatMap(node -> cluster.process(node).stream()).findFirst();
+    }
+
+    private Optional<FailureKind> failure(List<String> nodes) {
+        if (nodes.isEmpty()) {
             return Optional.of(FailureKind.NO_ENDPOINT);
         }
         if (random.percent(failures)) {
             trace.count(Fault.FAILED_REQUEST);
             return Optional.of(random.pick(PROBLEMS));
         }
-        Stream<EsNode> reached = endpoints.stream().flatMap(e -> cluster.process(e).stream());
-        return reached.findFirst()
+        return reached(nodes)
                 .map(node -> cluster.isReady(node) && cluster.master().isPresent()
                         ? Optional.<FailureKind>empty()
                         : Optional.of(FailureKind.NO_MASTER))

@@ -1,13 +1,17 @@
 package dev.shardwright.simulation.operator;
 
-import dev.shardwright.cluster.observation.ClusterReadings;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.ElasticsearchMonitor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
+import dev.shardwright.cluster.observation.PollScheduler;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.simulation.Fault;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
@@ -15,15 +19,27 @@ import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.simulation.elasticsearch.SimApi;
 import dev.shardwright.simulation.kubernetes.Interruptions;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.time.Instant;
-import java.util.ArrayDeque;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Runs polls and steps in virtual time like the operator's real monitor: one at a time, and facts have an age. */
-final class SimMonitor implements ElasticsearchSteps {
+/** Runs the operator's real monitor in virtual time. Polls take time or hang, and the operator can crash before each step. */
+final class SimMonitor implements ElasticsearchSteps, PollScheduler {
+    private static final ResourceID CLUSTER = new ResourceID(SimResource.NAME, SimResource.NAMESPACE);
     private static final int TIME_OUT = 5_000;
+
+    /** The requests that change a cluster: Elasticsearch can refuse them. */
+    private static final Set<Method> CHANGES = Stream.of(ElasticsearchApi.class.getMethods())
+            .filter(method -> method.getGenericReturnType().getTypeName().contains(Outcome.class.getName()))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final VirtualClock clock;
     private final SeededRandom random;
@@ -31,16 +47,10 @@ final class SimMonitor implements ElasticsearchSteps {
     private final SimApi api;
     private final Interruptions interruptions;
     private final SimOperator operator;
-    private final ClusterReadings readings;
-    private final Queue<ElasticsearchStep> steps = new ArrayDeque<>();
-    private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
-    private PollMode interest = PollMode.STEADY;
-    private long requestedAt;
-    private int requests;
-    private int timer;
+    private final ElasticsearchMonitor real;
     private int hanging;
-    private boolean watched;
-    private boolean busy;
+    private boolean hangs;
+    private boolean crashed;
 
     SimMonitor(
             VirtualClock clock,
@@ -55,7 +65,7 @@ final class SimMonitor implements ElasticsearchSteps {
         this.api = api;
         this.interruptions = interruptions;
         this.operator = operator;
-        this.readings = new ClusterReadings(clock);
+        this.real = new ElasticsearchMonitor(clock, target -> connection(), cluster -> operator.wake(), this);
     }
 
     /** Sets the percentage of polls that get no response. */
@@ -64,121 +74,74 @@ final class SimMonitor implements ElasticsearchSteps {
     }
 
     ElasticsearchFacts facts() {
-        return facts;
+        return real.facts(CLUSTER);
     }
 
-    void watch(List<String> endpoints, PollMode wanted) {
-        api.ask(endpoints);
-        boolean closer = wanted.compareTo(interest) > 0;
-        boolean first = !watched;
-        watched = true;
-        interest = wanted;
-        if (first || closer) {
-            schedule(first ? random.between(0, 3_000) : 0);
-        }
+    void watch(List<String> nodes, PollMode mode) {
+        api.ask(nodes);
+        List<Endpoint> endpoints = nodes.stream().map(node -> Endpoint.named(node, 9200)).toList();
+        real.watch(CLUSTER, new Target(endpoints, false, "", "", List.of(), Optional.empty()), mode);
     }
 
     @Override
-    public void request(ResourceID cluster, List<ElasticsearchStep> wanted) {
-        interruptions.between("request " + wanted);
-        forgetDetails();
-        requests++;
-        requestedAt = clock.now();
-        steps.clear();
-        steps.addAll(wanted);
-        schedule(random.between(0, 50));
-        interruptions.between("requested " + wanted);
+    public void request(ResourceID cluster, List<ElasticsearchStep> steps) {
+        interruptions.between("request " + steps);
+        real.request(CLUSTER, steps);
+        interruptions.between("requested " + steps);
     }
 
-    private void forgetDetails() {
-        facts = facts.withoutDetails();
+    @Override
+    public Timer schedule(Duration delay, Runnable task) {
+        return clock.timer(delay.plusMillis(random.between(0, 50)), () -> operator.alive(this, task));
     }
 
-    private void schedule(long delay) {
-        if (!busy) {
-            int mine = ++timer;
-            clock.after(
-                    delay,
-                    () -> operator.alive(this, () -> {
-                        if (timer == mine) {
-                            begin();
-                        }
-                    }));
-        }
-    }
-
-    private void begin() {
-        busy = true;
-        if (!steps.isEmpty() && clock.now() - requestedAt > TIME_OUT) {
-            steps.clear();
-        }
-        if (steps.isEmpty()) {
-            poll();
-        } else {
-            take(steps.remove());
-        }
-    }
-
-    private void take(ElasticsearchStep step) {
-        interruptions.between("take " + step);
-        if (step.execute(api) instanceof Reply.Failure) {
-            steps.clear();
-        }
-        clock.after(
-                random.between(5, 200),
-                () -> operator.alive(this, () -> {
-                    readings.invalidate();
-                    begin();
-                }));
-    }
-
-    private void poll() {
-        int asked = requests;
-        if (random.percent(hanging)) {
+    /** The answers are from the beginning of the job, and the monitor gets them at its end. */
+    @Override
+    public <T> void work(ResourceID cluster, Supplier<T> job, Consumer<T> then) {
+        hangs = random.percent(hanging);
+        T result = job.get();
+        if (hangs) {
             trace.count(Fault.HANGING);
-            clock.after(
-                    TIME_OUT,
-                    () -> operator.alive(this, () -> {
-                        readings.invalidate();
-                        publish(withPollFailure(FailureKind.TIMED_OUT), asked);
-                    }));
-            return;
         }
-        ElasticsearchFacts read = read();
         int latency = random.percent(3) ? random.between(500, 3_000) : random.between(2, 60);
-        clock.after(latency, () -> operator.alive(this, () -> publish(read, asked)));
+        clock.after(hangs ? TIME_OUT : latency, () -> operator.alive(this, () -> then.accept(result)));
     }
 
-    /** Details from a poll that began before a change was requested are outdated, and are discarded. */
-    private void publish(ElasticsearchFacts read, int asked) {
-        ElasticsearchFacts before = facts;
-        facts = read;
-        if (asked != requests) {
-            forgetDetails();
+    @Override
+    public double random() {
+        return random.between(0, 1_000) / 1_000.0;
+    }
+
+    @Override
+    public void close() {}
+
+    private ElasticsearchApi.Connection connection() {
+        return (ElasticsearchApi.Connection) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ElasticsearchApi.Connection.class},
+                (proxy, method, arguments) -> send(method, arguments));
+    }
+
+    private Object send(Method method, Object[] arguments) throws IllegalAccessException, InvocationTargetException {
+        if (method.getDeclaringClass() == ElasticsearchApi.Connection.class) {
+            return null; // The nodes to ask are set by watch(), and there is nothing to close.
         }
-        busy = false;
-        schedule(steps.isEmpty() ? pause() : 0);
-        if (!facts.meansTheSameAs(before)) {
-            operator.wake();
+        if (method.getReturnType() == Reply.class && (crashed || hangs || crashesBefore(method))) {
+            return Reply.failure(FailureKind.TIMED_OUT, "simulated");
         }
+        return method.invoke(api, arguments);
     }
 
-    private long pause() {
-        int interval = interest == PollMode.STEADY ? 10_000 : 1_000;
-        int jitter = random.between(0, interval / 10);
-        return (long) interval + jitter;
-    }
-
-    private ElasticsearchFacts read() {
-        var failure = readings.read(api, interest.depth());
-        return failure.isPresent()
-                ? withPollFailure(failure.get().problem())
-                : new ElasticsearchFacts(readings.known(), Optional.empty());
-    }
-
-    private ElasticsearchFacts withPollFailure(FailureKind problem) {
-        Instant now = clock.instant();
-        Instant since = facts.pollFailure().map(PollFailure::since).orElse(now);
-        return new ElasticsearchFacts(facts.known(), Optional.of(new PollFailure(problem, "simulated", since, now)));
+    /** The monitor catches every error, so the crash cannot unwind it. The rest of the job sends nothing instead. */
+    private boolean crashesBefore(Method method) {
+        try {
+            if (CHANGES.contains(method)) {
+                interruptions.between("take " + method.getName());
+            }
+        } catch (Interruptions.OperatorCrash e) {
+            crashed = true;
+            operator.crash();
+        }
+        return crashed;
     }
 }

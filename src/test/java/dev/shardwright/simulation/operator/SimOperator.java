@@ -277,7 +277,7 @@ public final class SimOperator {
                 .isPresent();
         if (stored && !result.seen().statefulSets().isEmpty()) {
             l.monitor.watch(
-                    RunningNode.toAsk(result.seen().pods()).stream()
+                    RunningNode.toPoll(result.seen()).stream()
                             .map(p -> p.getMetadata().getName())
                             .toList(),
                     mode);

@@ -24,6 +24,11 @@ public record FaultRates(
         return lag > 1_000;
     }
 
+    /** After how many of 1,000 health requests the node begins to lag. A cluster that is slow to answer has such nodes. */
+    public int lagging() {
+        return 2 * Math.max(gaps, hanging);
+    }
+
     /** Like {@link #any}, but only faults of the operator and its requests. */
     public static FaultRates ofOperator(SeededRandom random) {
         FaultRates r = any(random);

@@ -1,0 +1,34 @@
+package dev.shardwright.cluster.observation;
+
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterView;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
+import java.util.Optional;
+
+/**
+ * Whether a routing table is current enough to stop a node. A node that is slow to apply cluster states stays in the cluster
+ * for two minutes, and from Elasticsearch 9.2 it answers from its old state meanwhile. There, a copy that has failed is
+ * still started, and the node with the last copy could be restarted.
+ */
+final class CurrentStateRule {
+    private CurrentStateRule() {}
+
+    /** The state of the node that was asked is current if it names that node as the master. */
+    static boolean isOfMaster(Optional<String> asked, ClusterView answer) {
+        return asked.isPresent() && asked.equals(answer.masterNodeName());
+    }
+
+    /** The state of any other node must have the numbers of the health, which always comes from the master. */
+    static boolean agreesWith(ClusterHealth health, ClusterView view, ShardTable shards) {
+        long initializing = count(shards, State.INITIALIZING);
+        long unassigned = count(shards, State.UNASSIGNED);
+        return health.numberOfNodes() == view.nodes().size()
+                && health.initializingShards() == initializing
+                && health.unassignedShards() == unassigned
+                && health.activeShards() == shards.all().size() - initializing - unassigned;
+    }
+
+    private static long count(ShardTable shards, State state) {
+        return shards.notStarted().stream().filter(copy -> copy.state() == state).count();
+    }
+}

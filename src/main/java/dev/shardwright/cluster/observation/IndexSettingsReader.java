@@ -1,0 +1,61 @@
+package dev.shardwright.cluster.observation;
+
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.StateApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the settings of the indices of one cluster. Those of system indices come only together with their mappings, so they
+ * are kept for a while. Not thread-safe.
+ */
+final class IndexSettingsReader {
+    /** Users almost never change such an index. A changed number of replicas is known from the routing table. */
+    private static final Duration KEPT_FOR = Duration.ofMinutes(10);
+
+    /** @param settings empty if they are not valid */
+    private record Kept(Instant at, Optional<IndexInfo> settings) {}
+
+    private final Map<String, Kept> kept = new HashMap<>();
+
+    /** The settings by index. An index whose settings cannot be read is missing. */
+    Reply<Map<String, IndexInfo>> read(StateApi api, ShardTable shards, Instant now) {
+        List<String> all = shards.indices();
+        return api.indices(all).then(ordinary -> {
+            Map<String, IndexInfo> known = byName(ordinary);
+            List<String> others = all.stream().filter(name -> !known.containsKey(name)).toList();
+            return keep(api, others, now).then(done -> {
+                kept.forEach((name, index) -> index.settings.ifPresent(
+                        settings -> known.put(name, settings.withReplicas(shards.replicas(name)))));
+                return Reply.answer(Map.copyOf(known));
+            });
+        });
+    }
+
+    private Reply<Done> keep(StateApi api, List<String> names, Instant now) {
+        kept.keySet().retainAll(Set.copyOf(names));
+        kept.values().removeIf(index -> Duration.between(index.at, now).abs().compareTo(KEPT_FOR) >= 0);
+        List<String> missing = names.stream().filter(name -> !kept.containsKey(name)).toList();
+        if (missing.isEmpty()) {
+            return Reply.answer(new Done());
+        }
+        return api.indicesWithMappings(missing).then(read -> {
+            Map<String, IndexInfo> found = byName(read);
+            missing.forEach(name -> kept.put(name, new Kept(now, Optional.ofNullable(found.get(name)))));
+            return Reply.answer(new Done());
+        });
+    }
+
+    private static Map<String, IndexInfo> byName(List<IndexInfo> indices) {
+        Map<String, IndexInfo> byName = new HashMap<>();
+        indices.forEach(index -> byName.put(index.name(), index));
+        return byName;
+    }
+}
