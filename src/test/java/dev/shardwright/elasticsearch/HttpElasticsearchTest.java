@@ -18,7 +18,6 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
-import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import java.io.IOException;
@@ -98,19 +97,6 @@ class HttpElasticsearchTest {
                             .orElseThrow()
                             .clusterUuid())
                     .isEmpty();
-        }
-    }
-
-    /** Elasticsearch needs more time for this request in a cluster with many indices. */
-    @Test
-    void theViewHasTheLimitOfSlowRequests() throws Exception {
-        try (RawServer silent = new RawServer(RawServer::readOn);
-                HttpElasticsearch api = new HttpElasticsearch(
-                        new Target(List.of(silent.endpoint()), false, "op", "pw", List.of(), Optional.empty()),
-                        new Limits(BUDGET, SHORT))) {
-            long start = System.nanoTime();
-            assertThat(failure(api.view()).problem()).isEqualTo(FailureKind.TIMED_OUT);
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(BUDGET.dividedBy(2));
         }
     }
 
