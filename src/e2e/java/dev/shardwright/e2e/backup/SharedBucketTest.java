@@ -12,6 +12,8 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.KeystoreReload;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two managed clusters share one bucket: one writes snapshots to it, and the other only reads them. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Order(EndToEnd.LONGEST + 4)
 @DisplayName("Managed clusters and S3")
 class SharedBucketTest {
@@ -171,7 +174,7 @@ class SharedBucketTest {
         // Connections are refused until the Service has the new pod of the server.
         Supplier<String> refusal = () -> writing.elastic().refusal("POST", "/_snapshot/" + WRITER + "/_verify", null);
         Waiting.until("the refusal of the old keys", SOON, refusal, () -> refusal.get()
-                .contains("Access Key Id you provided does not exist in our records."));
+                .contains("Status Code: 403"));
         String writerVerifiedAt = status(WRITER).verifiedAt();
         String readerVerifiedAt = status(READER).verifiedAt();
 

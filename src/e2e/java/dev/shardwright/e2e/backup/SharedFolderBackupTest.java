@@ -10,6 +10,8 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.HeldRestores;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Snapshots and restores of a managed cluster, with a folder that its nodes share. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Tag("full")
 @Isolated("stops the operator")
 @DisplayName("Managed cluster, shared folder")

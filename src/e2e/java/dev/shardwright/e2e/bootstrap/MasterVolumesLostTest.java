@@ -6,6 +6,7 @@ import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.NodeMemory;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MasterVolumesLostTest {
     private static final int DOCUMENTS = 1000;
     private static final ClusterManifest THREE = ClusterManifest.load("mixed")
-            .putInPool("node", "resources", "{requests: {cpu: 50m, memory: 900Mi}, limits: {memory: 900Mi}}");
+            .putInPool("node", "resources", NodeMemory.SMALL);
 
     @Test
     @DisplayName("cluster deleted, applied with its master pool renamed: Stalled; renamed back: green with the data")

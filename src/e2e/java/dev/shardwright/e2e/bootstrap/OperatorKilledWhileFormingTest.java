@@ -6,6 +6,8 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Sampler;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** If the operator is killed at any time while a cluster forms, exactly one cluster forms and becomes green. */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 2)
 @Isolated("kills the operator")
 @DisplayName("Operator killed while the cluster forms")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * the disks of the host.
  */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Isolated("restarts the operator")
 @Tag("full")
 @DisplayName("Capacity at risk")

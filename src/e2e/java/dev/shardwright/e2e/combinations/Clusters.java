@@ -12,7 +12,6 @@ import dev.shardwright.e2e.harness.Source;
 import dev.shardwright.e2e.harness.SourceCluster;
 import dev.shardwright.e2e.harness.TakeoverProcess;
 import dev.shardwright.e2e.harness.TestNamespace;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -40,18 +39,14 @@ final class Clusters {
         return switch (situation) {
             case OWN_CERTIFICATE -> {
                 Certificates own = Certificates.create(OWN_HOST);
-                secret(
-                        namespace,
-                        "own-certificate",
+                namespace.applySecret("own-certificate",
                         Map.of("tls.crt", own.certificate(), "tls.key", own.key(), "ca.crt", own.authority()));
                 yield manifest.put("/http/tls/secretName", "own-certificate");
             }
             case OWN_AUTHORITY -> {
                 Instant end = Instant.now().plus(Duration.ofDays(90));
                 CompanyAuthority root = CompanyAuthority.root("root", "EC", end);
-                secret(
-                        namespace,
-                        "own-authority",
+                namespace.applySecret("own-authority",
                         root.issues("search", "EC", end, Map.of()).secret(root));
                 yield manifest.put("/certificates/authoritySecretName", "own-authority");
             }
@@ -76,14 +71,5 @@ final class Clusters {
             Changes.applyAndWait(cluster, folder.mountedBy(ClusterManifest.of(cluster)), Changes.A_FEW_NODES);
             return cluster;
         }
-    }
-
-    private static void secret(TestNamespace namespace, String name, Map<String, String> texts) {
-        namespace.apply(new SecretBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
-                .withStringData(texts)
-                .build());
     }
 }

@@ -43,7 +43,7 @@ class CombinationsTest {
     @MethodSource("table")
     @DisplayName("each kind works with")
     void eachKindWorks(Combination row, TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
+        operator.requirePermission("drill-clusters").awaitReady();
         KibanaResource.provideImages(AVAILABLE.newest());
         Cluster cluster = Clusters.create(namespaces.open("combination"), row);
         ClusterManifest manifest = ClusterManifest.of(cluster);

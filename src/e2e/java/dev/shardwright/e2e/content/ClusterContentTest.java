@@ -7,6 +7,8 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.ElasticsearchVersions;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One story on one node of each major version. The test image has only a stand-in for the API of ILM. */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Tag("full")
 @DisplayName("ClusterContent")
 class ClusterContentTest {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +32,10 @@ public final class ClusterInUse {
 
     private static final String COPIES = "\"index.auto_expand_replicas\": \"0-1\"";
     private static final String TIMESTAMP = "\"mappings\": {\"properties\": {\"@timestamp\": {\"type\": \"date\"}}}";
+    
+    /** In milliseconds, the only format that the template of ilm-history accepts. */
+    private static final long TIME = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+
     private static final Duration SOON = Duration.ofMinutes(3);
 
     private final Elastic api;
@@ -44,8 +49,7 @@ public final class ClusterInUse {
         ClusterInUse used = new ClusterInUse(cluster.elastic());
         if (!used.indices().has(CLOSED)) {
             used.systemIndices();
-            OWN_STREAMS.forEach(name -> used.stream(name, true));
-            used.stream(STREAM, false);
+            used.streams();
             used.shrinkIntoStream();
             used.index(HIDDEN, "{\"settings\": {\"index.hidden\": true, %s}, \"aliases\": {\"past\": {}}}");
             used.index(CLOSED, "{\"settings\": {%s}, \"aliases\": {\"archive\": {}}}");
@@ -61,8 +65,7 @@ public final class ClusterInUse {
     /** Only data streams, as in a cluster for logs. */
     public static void fillWithStreams(Cluster cluster) {
         ClusterInUse used = new ClusterInUse(cluster.elastic());
-        OWN_STREAMS.forEach(name -> used.stream(name, true));
-        used.stream(STREAM, false);
+        used.streams();
         used.awaitCopies();
     }
 
@@ -91,21 +94,46 @@ public final class ClusterInUse {
 
     private void systemIndices() {
         api.send("PUT", "/_security/role/shop", "{\"cluster\": [\"monitor\"]}");
-        if (api.get("/_cat/plugins?format=json").toString().contains("shardwright-test-modules")) {
+        if (!OfficialImage.IN_USE) {
             api.send("PUT", "/_test/geoip", null);
         } else {
             // The official image downloads its databases into this index.
             api.send("PUT", "/_ingest/pipeline/places", "{\"processors\": [{\"geoip\": {\"field\": \"ip\"}}]}");
-            Waiting.until("the geoip databases", SOON, () -> "", () -> indices().has(".geoip_databases"));
+            Waiting.until(
+                    "the geoip databases",
+                    SOON,
+                    () -> "the nodes must reach geoip.elastic.co",
+                    () -> indices().has(".geoip_databases"));
         }
     }
 
-    private void stream(String name, boolean hidden) {
-        // The official image has templates for its own streams, with a lower priority.
-        api.send("PUT", "/_index_template/in-use-" + name, """
-                {"index_patterns": ["%s"], "priority": 4711, "data_stream": {"hidden": %s}, "template": {"settings": {%s}}}
-                """.formatted(name, hidden, COPIES));
-        write(name);
+    private void streams() {
+        // The names, priorities and formats are those of the official image. No template can override the first.
+        builtInTemplate("ilm-history-7", "ilm-history-7*", Integer.MAX_VALUE, "epoch_millis");
+        builtInTemplate(
+                ".deprecation-indexing-template",
+                ".logs-deprecation.*",
+                1000,
+                "strict_date_optional_time||epoch_millis");
+        OWN_STREAMS.forEach(this::write);
+        api.send("PUT", "/_index_template/in-use-" + STREAM, """
+                {"index_patterns": ["%s"], "priority": 4711, "data_stream": {}, "template": {"settings": {%s}}}
+                """.formatted(STREAM, COPIES));
+        write(STREAM);
+    }
+
+    /** The test image has none of these templates, and the official 7.17 has ilm-history-5 in place of the first. */
+    private void builtInTemplate(String name, String pattern, int priority, String timeFormat) {
+        if (api.get("/_index_template?filter_path=index_templates.name")
+                .findValuesAsText("name")
+                .contains(name)) {
+            return;
+        }
+        api.send("PUT", "/_index_template/" + name, """
+                {"index_patterns": ["%s"], "priority": %d, "data_stream": {"hidden": true}, "allow_auto_create": true,
+                 "template": {"settings": {%s},
+                   "mappings": {"dynamic": false, "properties": {"@timestamp": {"type": "date", "format": "%s"}}}}}
+                """.formatted(pattern, priority, COPIES, timeFormat));
     }
 
     private void index(String name, String definition) {
@@ -115,7 +143,7 @@ public final class ClusterInUse {
 
     private void write(String target) {
         String documents = IntStream.range(0, DOCUMENTS)
-                .mapToObj(i -> "{\"create\":{}}\n{\"@timestamp\":\"2026-01-01T00:00:00Z\",\"n\":" + i + "}\n")
+                .mapToObj(i -> "{\"create\":{}}\n{\"@timestamp\":" + TIME + ",\"n\":" + i + "}\n")
                 .collect(Collectors.joining());
         JsonNode answer = api.send("POST", "/" + target + "/_bulk?refresh=true", documents);
         assertThat(answer.path("errors").asBoolean(true)).as(answer.toString()).isFalse();

@@ -80,6 +80,21 @@ public final class ClusterManifest {
         return put("/update/stopDelaySeconds", String.valueOf(delay.toSeconds()));
     }
 
+    /**
+     * Returns a copy whose nodes create no indices by themselves, like those of the test image. The official image writes
+     * two data streams at any time, and 7.17 downloads the geoip databases without a pipeline that needs them.
+     */
+    public ClusterManifest withoutOwnIndices() {
+        if (!OfficialImage.IN_USE) {
+            return this;
+        }
+        ClusterManifest quiet = put("/config/cluster.deprecation_indexing.enabled", "false")
+                .put("/config/indices.lifecycle.history_index_enabled", "false");
+        return spec().path("version").asText().startsWith("7.")
+                ? quiet.put("/config/ingest.geoip.downloader.enabled", "false")
+                : quiet;
+    }
+
     public String name() {
         return root.path("metadata").path("name").asText();
     }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
 
 /** The steps of kubectl drain for one host. The pods of other tests stay. Closing it uncordons the host. */
 public final class Drain implements AutoCloseable {
@@ -25,8 +26,12 @@ public final class Drain implements AutoCloseable {
         this.host = host;
     }
 
-    /** Cordons the host. */
+    /** Cordons the host. Skips the test if it is cordoned already, because closing would undo that. */
     public static Drain of(KubernetesClient client, String host) {
+        Disturbance.HOSTS.begin();
+        Boolean cordoned = client.nodes().withName(host).require().getSpec().getUnschedulable();
+        Assumptions.assumeFalse(
+                Boolean.TRUE.equals(cordoned) && !LocalKubernetes.isTarget(), "one of its hosts is cordoned already");
         Drain drain = new Drain(client, host);
         drain.cordon(true);
         return drain;
@@ -89,10 +94,11 @@ public final class Drain implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
+    /** By the label, dev/e2e-existing finds a host that an interrupted test has left cordoned. */
     private void cordon(boolean unschedulable) {
-        client.nodes()
-                .withName(host)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"unschedulable\": " + unschedulable + "}}");
+        String patch = "{\"metadata\": {\"labels\": {\"%s\": %s}}, \"spec\": {\"unschedulable\": %s}}"
+                .formatted(TestRun.LABEL, unschedulable ? '"' + TestRun.LABEL_VALUE + '"' : "null", unschedulable);
+        client.nodes().withName(host).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * A test against a real cluster. Its methods can have these parameters: {@link TestNamespaces}, {@link Operator},
  * {@link AuditLog}, {@link Hosts}, {@link Figures}, {@link SharedCluster}, {@link LocalKubernetes}. A failed test
- * writes diagnostics to target/e2e.
+ * writes diagnostics to target/e2e. A test that touches hosts or the operator needs {@link Disturbs}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

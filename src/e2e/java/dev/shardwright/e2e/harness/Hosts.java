@@ -11,10 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Assumptions;
 
 /** Runs commands as root on Kubernetes nodes, in privileged pods: to change sysctls, send signals, measure memory. */
 public final class Hosts implements AutoCloseable {
-    private static final String NAMESPACE = "shardwright-e2e-hosts";
+    private static final String NAMESPACE = TestRun.namespace("shardwright-e2e-hosts");
     private static final String CONTAINER = "shell";
 
     private final KubernetesClient client;
@@ -24,16 +25,19 @@ public final class Hosts implements AutoCloseable {
         this.client = client;
     }
 
-    /** The names of the nodes that run pods. */
+    /** The names of the nodes that run pods. Skips the test if there are fewer than three. */
     public List<String> names() {
-        return client.nodes().list().getItems().stream()
+        List<String> names = client.nodes().list().getItems().stream()
                 .filter(n -> n.getSpec().getTaints().isEmpty())
                 .map(n -> n.getMetadata().getName())
                 .toList();
+        Assumptions.assumeTrue(names.size() >= 3 || LocalKubernetes.isTarget(), "needs three hosts without taints");
+        return names;
     }
 
     /** Runs a script as root in the PID namespace of the node. */
     public String run(String node, String script) {
+        Disturbance.HOSTS.begin();
         Pod pod = shell(node);
         return Exec.shell(client, NAMESPACE, pod.getMetadata().getName(), CONTAINER, script);
     }
@@ -77,6 +81,8 @@ public final class Hosts implements AutoCloseable {
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(NAMESPACE)
+                        .addToLabels(TestRun.LABEL, TestRun.LABEL_VALUE)
+                        .addToAnnotations(TestRun.PROCESS, TestRun.PROCESS_ID)
                         .addToLabels("pod-security.kubernetes.io/enforce", "privileged")
                         .endMetadata()
                         .build())

@@ -17,6 +17,7 @@ public final class KeystoreReload {
 
     /** Grants the permission to the operator, runs the body, and revokes the permission. */
     public static synchronized void allowed(Operator operator, KubernetesClient client, Runnable body) {
+        Disturbance.OPERATOR.begin();
         try (InputStream clusterRole = clusterRole()) {
             client.load(clusterRole).serverSideApply();
             operator.with(FLAG, "true");

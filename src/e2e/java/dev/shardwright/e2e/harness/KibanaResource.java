@@ -34,14 +34,11 @@ public final class KibanaResource {
         this.resources = new Resources(cluster.namespace());
     }
 
-    /**
-     * On a Kubernetes of dev/, loads the Kibana test images of these versions onto the nodes, unless E2E_KIBANA_IMAGE
-     * is "official". Other nodes pull the official image.
-     */
+    /** Provides the stand-ins for these versions, unless E2E_KIBANA_IMAGE is "official". */
     public static void provideImages(String... versions) {
-        if (LocalKubernetes.isTarget() && !"official".equals(System.getenv("E2E_KIBANA_IMAGE"))) {
+        if ( !"official".equals(System.getenv("E2E_KIBANA_IMAGE"))) {
             for (String version : versions) {
-                LocalKubernetes.load("kibana", version);
+                LocalKubernetes.provide("kibana", version);
             }
         }
     }

@@ -26,6 +26,16 @@ public final class LocalKubernetes {
         return this;
     }
 
+    /** Skips the test on any other Kubernetes, where what it does would cause harm or cannot work. */
+    public static void requireBecauseIt(String does) {
+        Assumptions.assumeTrue(isTarget(), does + ", so it runs only on a Kubernetes of dev/");
+    }
+
+    /** Skips the test unless this machine reaches the addresses of pods and Services. */
+    public static void requireRoutesToPods() {
+        Assumptions.assumeTrue(isOneHost(), "connects to the address of a Service, which needs dev/cluster");
+    }
+
     /** Skips the test on any Kubernetes but that of dev/cluster. */
     public LocalKubernetes requireOneHost() {
         Assumptions.assumeTrue(isOneHost(), "needs the Kubernetes of dev/cluster");
@@ -51,6 +61,7 @@ public final class LocalKubernetes {
 
     /** Kills all processes of the node at once. */
     public void stop(String node) {
+        Disturbance.HOSTS.begin();
         cluster("stop-node", number(node));
     }
 
@@ -61,12 +72,14 @@ public final class LocalKubernetes {
 
     /** Removes the node with its Node object and its volumes, and starts an empty one with a new name. */
     public void replace(String node) {
+        Disturbance.HOSTS.begin();
         cluster("remove-node", number(node));
         start(node);
     }
 
     /** Kills the API server and starts a new one. */
     public void restartApiServer() {
+        Disturbance.HOSTS.begin();
         cluster("restart-api");
     }
 
@@ -75,9 +88,12 @@ public final class LocalKubernetes {
         load("operator", jar.toString(), image);
     }
 
-    /** On a Kubernetes of dev/, loads an image of dev/images onto the nodes. Other nodes pull the official image. */
+    /**
+     * Loads an image of dev/images that has the name of an official one onto the nodes of a Kubernetes of dev/. In a run
+     * with the official images, and on any other Kubernetes, the nodes pull the official one.
+     */
     public static void provide(String... image) {
-        if (isTarget()) {
+        if (isTarget() && !OfficialImage.IN_USE) {
             load(image);
         }
     }

@@ -37,6 +37,7 @@ public final class LogStack {
      * is applied yet.
      */
     public static LogStack in(TestNamespaces namespaces, Hosts hosts) {
+        LocalKubernetes.requireBecauseIt("leaves files in /var/lib/log-stack on each host");
         LocalKubernetes.provide("filebeat");
         LocalKubernetes.provide("kafka");
         String existing = System.getProperty("e2e.logStack");

@@ -1,20 +1,24 @@
 package dev.shardwright.e2e.harness;
 
 /** The memory of nodes in tests. The images of dev/images need less than the official ones, which the samples are for. */
-final class NodeMemory {
-    /** dev/e2e sets it if the nodes pull their images from the registry. */
-    static final boolean OFFICIAL = "official".equals(System.getenv("E2E_ELASTICSEARCH_IMAGE"));
-
+public final class NodeMemory {
     private static final String OF_SAMPLES = "1536Mi";
 
     /** The memory limit of a node. */
-    static final String LIMIT = OFFICIAL ? OF_SAMPLES : "1Gi";
+    public static final String LIMIT = OfficialImage.IN_USE ? OF_SAMPLES : "1Gi";
+
+    /** The heap of a node that has this limit and does not set one. */
+    public static final String DEFAULT_HEAP = OfficialImage.IN_USE ? "768m" : "512m";
+
+    /** The resources of a node that does little work. */
+    public static final String SMALL = "{requests: {cpu: 50m, memory: %1$s}, limits: {memory: %1$s}}"
+            .formatted(OfficialImage.IN_USE ? OF_SAMPLES : "900Mi");
 
     private NodeMemory() {}
 
     /** Returns a sample with the memory that the image of this run needs. */
     static String fit(String sample) {
-        return OFFICIAL
+        return OfficialImage.IN_USE
                 ? sample
                 : sample.replace("memory: " + OF_SAMPLES, "memory: " + LIMIT).replace("heap: 512Mi", "heap: 400Mi");
     }

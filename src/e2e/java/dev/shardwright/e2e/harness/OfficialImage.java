@@ -2,12 +2,15 @@ package dev.shardwright.e2e.harness;
 
 import org.junit.jupiter.api.Assumptions;
 
-/** For tests of modules that the images of dev/images do not have. */
+/** Whether a run uses the official images, which have modules that the images of dev/images lack. */
 public final class OfficialImage {
+    /** dev/e2e sets the variable if the nodes pull their images from the registry. */
+    public static final boolean IN_USE = "official".equals(System.getenv("E2E_ELASTICSEARCH_IMAGE"));
+
     private OfficialImage() {}
 
     /** Skips the test before it starts a cluster, unless the nodes pull the official image. */
     public static void requireFor(String module) {
-        Assumptions.assumeTrue(NodeMemory.OFFICIAL, "needs " + module + ", which only the official image has");
+        Assumptions.assumeTrue(IN_USE, "needs " + module + ", which only the official image has");
     }
 }

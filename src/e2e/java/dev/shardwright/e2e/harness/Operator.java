@@ -15,17 +15,22 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * The Deployment of the operator. Tests that run at the same time restart it one after the other. All tests must
  * tolerate a restart of a few seconds, or be {@code @Isolated}.
  */
 public final class Operator {
-    public static final String NAMESPACE = "shardwright-system";
+    /** dev/e2e-existing sets the variable to the namespace of an operator that was already installed. */
+    public static final String NAMESPACE =
+            Objects.requireNonNullElse(System.getenv("E2E_OPERATOR_NAMESPACE"), "shardwright-system");
+
     public static final String CONTAINER = "operator";
     /** The operator's user name in the audit log of the API server. */
-    public static final String USER = "system:serviceaccount:shardwright-system:shardwright-operator";
+    public static final String USER = "system:serviceaccount:" + NAMESPACE + ":shardwright-operator";
 
     private static final String DEPLOYMENT = "shardwright-operator";
     private static final Duration START = Duration.ofMinutes(3);
@@ -128,6 +133,7 @@ public final class Operator {
     }
 
     private Optional<Pod> podToKill() {
+        Disturbance.OPERATOR.begin();
         return leader().or(() -> pods().stream().findFirst());
     }
 
@@ -192,6 +198,7 @@ public final class Operator {
 
     /** Without a resourceVersion, because Kubernetes can write the status of the Deployment at any time. */
     private void patch(Map<String, ?> spec) {
+        Disturbance.OPERATOR.begin();
         deployment().patch(PatchContext.of(PatchType.STRATEGIC_MERGE), Serialization.asJson(Map.of("spec", spec)));
     }
 
@@ -200,6 +207,20 @@ public final class Operator {
                 .filter(e -> variable.equals(e.getName()))
                 .map(EnvVar::getValue)
                 .findFirst();
+    }
+
+    /** The pods of the operator, for a test that evicts or deletes them. */
+    public List<Pod> podsToRemove() {
+        Disturbance.OPERATOR.begin();
+        return pods();
+    }
+
+    /** Skips the test unless the optional permission in this folder of deploy/ is installed. */
+    public Operator requirePermission(String folder) {
+        Assumptions.assumeTrue(
+                client.rbac().clusterRoles().withName("shardwright-" + folder).get() != null,
+                "needs the optional permission deploy/" + folder);
+        return this;
     }
 
     /** The last lines of the log of each pod. */

@@ -113,6 +113,9 @@ final class PodHttp implements AutoCloseable {
 
     /** The body of a successful answer. */
     String send(String pod, String method, String path, String body) {
+        if (path.startsWith(TestPlugin.ROUTES)) {
+            TestPlugin.requireFor("the route " + path);
+        }
         Instant start = Instant.now();
         try {
             if (keepsConnections) {

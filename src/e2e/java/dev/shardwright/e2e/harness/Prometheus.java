@@ -11,6 +11,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 
 /** A Prometheus on this host that reads the metrics of the operator, as with deploy/monitoring. */
 public final class Prometheus implements AutoCloseable {
@@ -33,6 +35,7 @@ public final class Prometheus implements AutoCloseable {
 
     /** @param folder for its configuration, data and log */
     public Prometheus(TestNamespace namespace, Operator operator, Path folder) throws IOException {
+        Assumptions.assumeTrue(OS.LINUX.isCurrentOs(), "runs Prometheus on this machine, which needs Linux");
         this.operator = namespace
                 .client()
                 .pods()

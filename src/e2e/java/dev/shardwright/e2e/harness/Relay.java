@@ -24,6 +24,7 @@ public final class Relay implements AutoCloseable {
 
     /** @param answers called with each write that the node has accepted; if it is false, the answer is dropped */
     public Relay(Cluster cluster, Predicate<String> answers) {
+        LocalKubernetes.requireBecauseIt("opens a port on this machine for the operator");
         Pod node = cluster.pods().getFirst();
         this.pod = Pods.name(node);
         this.elastic = cluster.elastic();

@@ -3,9 +3,11 @@ package dev.shardwright.e2e.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 
 /** A folder that every node of a cluster mounts, for repositories of type fs. */
@@ -15,7 +17,16 @@ public final class SharedFolder {
 
     private static final String NAME = "snapshots";
 
-    private SharedFolder() {}
+    /** All pods of Elasticsearch in the namespace, which a volume with ReadWriteOnce needs on one host. */
+    private static final String ONE_HOST = """
+            {"labelSelector": {"matchExpressions": [{"key": "%s", "operator": "Exists"}]},
+             "topologyKey": "kubernetes.io/hostname"}""".formatted(Labels.POOL);
+
+    private final boolean needsOneHost;
+
+    private SharedFolder(boolean needsOneHost) {
+        this.needsOneHost = needsOneHost;
+    }
 
     /**
      * Creates a volume claim that every pod of the namespace can mount. E2E_RWX_STORAGE_CLASS names its storage class.
@@ -23,15 +34,7 @@ public final class SharedFolder {
      * node.
      */
     public static SharedFolder in(TestNamespace namespace) {
-        Optional<String> storageClass = Optional.ofNullable(System.getenv("E2E_RWX_STORAGE_CLASS"))
-                .or(() -> Optional.ofNullable(namespace
-                                .client()
-                                .storage()
-                                .v1()
-                                .storageClasses()
-                                .withName("shared")
-                                .get())
-                        .map(c -> c.getMetadata().getName()));
+        Optional<String> storageClass = storageClass(namespace);
         PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(NAME)
@@ -45,7 +48,19 @@ public final class SharedFolder {
                 .endSpec()
                 .build();
         namespace.apply(claim);
-        return new SharedFolder();
+        // The volumes of kind belong to one host, which draws the pods to it.
+        return new SharedFolder(storageClass.isEmpty() && !LocalKubernetes.isTarget());
+    }
+
+    /** A class with the name "shared" on the Kubernetes of a user is not the one of dev/. */
+    private static Optional<String> storageClass(TestNamespace namespace) {
+        String named = System.getenv("E2E_RWX_STORAGE_CLASS");
+        if (named != null) {
+            return Optional.of(named);
+        }
+        boolean exists = LocalKubernetes.isTarget()
+                && namespace.client().storage().v1().storageClasses().withName("shared").get() != null;
+        return exists ? Optional.of("shared") : Optional.empty();
     }
 
     /** Returns a copy of the manifest that mounts the folder in every node. The rest of each podTemplate stays. */
@@ -56,7 +71,11 @@ public final class SharedFolder {
         });
     }
 
-    private static void mount(ObjectNode pod) {
+    private void mount(ObjectNode pod) {
+        if (needsOneHost) {
+            pod.withArray("/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution")
+                    .add(Serialization.unmarshal(ONE_HOST, JsonNode.class));
+        }
         ArrayNode containers = pod.withArray("containers");
         JsonNode elasticsearch = containers
                 .valueStream()

@@ -67,9 +67,13 @@ public final class SourceCluster implements AutoCloseable {
 
     /** For Bitnami, one of the nodes is the master, and the others are data nodes. */
     public static SourceCluster start(TestNamespace namespace, Source source, int nodes) {
+        if (source == Source.ECK) {
+            LocalKubernetes.requireBecauseIt("replaces a CRD of ECK");
+        }
         SourceCluster cluster = new SourceCluster(namespace, source, nodes);
         cluster.apply();
         cluster.awaitGreen(nodes);
+        TestPlugin.refuseInOfficialRun(namespace, cluster::pods);
         cluster.volumes = cluster.claims().stream()
                 .map(claim -> claim.getSpec().getVolumeName())
                 .toList();

@@ -31,7 +31,7 @@ final class SourceValues {
         values.put("VERSION", AVAILABLE.newest());
         values.put("MAJOR", AVAILABLE.newest().substring(0, AVAILABLE.newest().indexOf('.')));
         values.put("MEMORY", NodeMemory.LIMIT);
-        values.put("HEAP", NodeMemory.OFFICIAL ? "512m" : "400m");
+        values.put("HEAP", OfficialImage.IN_USE ? "512m" : "400m");
         values.put("NODES", String.valueOf(nodes));
         values.put("REPLICAS", String.valueOf(replicas));
         values.put("MIN_AVAILABLE", String.valueOf(nodes - 1));

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -21,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
@@ -33,8 +34,7 @@ public final class TestNamespace implements AutoCloseable {
     private static final List<TestNamespace> DELETED = new CopyOnWriteArrayList<>();
     private static final Duration REMOVAL = Duration.ofMinutes(4);
     private static final String FIELD_MANAGER = "e2e";
-    private static final String LABEL = "shardwright.dev/e2e";
-    private static final String PROCESS = "shardwright.dev/e2e-process";
+    private static final String POD_SECURITY = "pod-security.kubernetes.io/enforce";
 
     private final KubernetesClient client;
     private final String name;
@@ -46,7 +46,7 @@ public final class TestNamespace implements AutoCloseable {
 
     static TestNamespace create(KubernetesClient client, String prefix) {
         String suffix = Integer.toString(ThreadLocalRandom.current().nextInt(36 * 36 * 36 * 36), 36);
-        TestNamespace namespace = new TestNamespace(client, "e2e-" + prefix + "-" + suffix.toLowerCase(Locale.ROOT));
+        TestNamespace namespace = new TestNamespace(client, TestRun.namespace("e2e-" + prefix + "-" + suffix));
         namespace.create();
         return namespace;
     }
@@ -55,8 +55,10 @@ public final class TestNamespace implements AutoCloseable {
         Namespace object = new NamespaceBuilder()
                 .withNewMetadata()
                 .withName(name)
-                .addToLabels(LABEL, "true")
-                .addToAnnotations(PROCESS, Long.toString(ProcessHandle.current().pid()))
+                .addToLabels(TestRun.LABEL, TestRun.LABEL_VALUE)
+                // By default, a node has a privileged init container.
+                .addToLabels(POD_SECURITY, "privileged")
+                .addToAnnotations(TestRun.PROCESS, TestRun.PROCESS_ID)
                 .endMetadata()
                 .build();
         client.namespaces().resource(object).create();
@@ -71,8 +73,8 @@ public final class TestNamespace implements AutoCloseable {
 
     /** Deletes the namespaces that an interrupted run left behind. Those of a run that goes on stay. */
     static void sweep(KubernetesClient client) {
-        for (Namespace left : client.namespaces().withLabel(LABEL).list().getItems()) {
-            String process = left.getMetadata().getAnnotations().get(PROCESS);
+        for (Namespace left : client.namespaces().withLabel(TestRun.LABEL).list().getItems()) {
+            String process = left.getMetadata().getAnnotations().get(TestRun.PROCESS);
             if (process != null && ProcessHandle.of(Long.parseLong(process)).isPresent()) {
                 continue;
             }
@@ -105,7 +107,7 @@ public final class TestNamespace implements AutoCloseable {
     public TestNamespace enforce(String level) {
         client.namespaces().withName(name).edit(n -> new NamespaceBuilder(n)
                 .editMetadata()
-                .addToLabels("pod-security.kubernetes.io/enforce", level)
+                .addToLabels(POD_SECURITY, level)
                 .endMetadata()
                 .build());
         return this;
@@ -134,8 +136,16 @@ public final class TestNamespace implements AutoCloseable {
         return items.stream().map(this::apply).toList();
     }
 
-    /** Applies one object, in this namespace if it names no other. */
+    /**
+     * Applies one object, in this namespace if it names no other. On the Kubernetes of a user, it skips the test if the
+     * object has an effect outside this namespace.
+     */
     public HasMetadata apply(HasMetadata item) {
+        if (!LocalKubernetes.isTarget()) {
+            Optional<String> effect = ObjectReach.beyond(name, item);
+            Assumptions.assumeTrue(
+                    effect.isEmpty(), () -> effect.orElseThrow() + ", so it runs only on a Kubernetes of dev/");
+        }
         String namespace = item.getMetadata().getNamespace();
         boolean clusterWide = "Namespace".equals(item.getKind());
         var resource = client.resource(forImage(item));
@@ -144,7 +154,7 @@ public final class TestNamespace implements AutoCloseable {
     }
 
     private static HasMetadata forImage(HasMetadata item) {
-        if (!NodeMemory.OFFICIAL || !"ElasticCluster".equals(item.getKind())) {
+        if (!OfficialImage.IN_USE || !"ElasticCluster".equals(item.getKind())) {
             return item;
         }
         JsonNode cluster = Serialization.unmarshal(Serialization.asJson(item), JsonNode.class);
@@ -162,6 +172,16 @@ public final class TestNamespace implements AutoCloseable {
                 .getExternalName();
     }
 
+    /** Applies a Secret with these keys and texts. */
+    public void applySecret(String secret, Map<String, String> texts) {
+        apply(new SecretBuilder()
+                .withNewMetadata()
+                .withName(secret)
+                .endMetadata()
+                .withStringData(texts)
+                .build());
+    }
+
     /** The decoded value of a key in a Secret. */
     public String secret(String secret, String key) {
         String encoded = client.secrets()
@@ -175,18 +195,6 @@ public final class TestNamespace implements AutoCloseable {
 
     public Cluster cluster(String cluster) {
         return new Cluster(this, cluster);
-    }
-
-    /**
-     * Returns this namespace if it has this name, or else one that a manifest created. Closing the result deletes it.
-     */
-    public TestNamespace in(String namespace) {
-        if (name.equals(namespace)) {
-            return this;
-        }
-        TestNamespace other = new TestNamespace(client, namespace);
-        OPEN.add(other);
-        return other;
     }
 
     /** Deletes it, and waits until it is gone. */

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Drain;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -57,6 +59,7 @@ class HostDrainTest {
     @Test
     @DisplayName("Host drain: every host in turn, then a rolling restart: never red, no error for a client without"
             + " retries, and the shards of an evicted node are not copied")
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void everyHostInTurn(TestNamespaces namespaces, KubernetesClient client, Operator operator, Figures figures) {
         ClusterManifest manifest = ClusterManifest.load("mixed").withStopDelay(Duration.ofSeconds(10));
         Cluster cluster = namespaces.open("drain").apply(manifest).awaitGreen();
@@ -75,7 +78,7 @@ class HostDrainTest {
             }
             for (Pod pod : pods.subList(1, pods.size())) {
                 try (Drain drain = Drain.of(client, Pods.host(pod))) {
-                    drain.remove(operator.pods());
+                    drain.remove(operator.podsToRemove());
                     drain.remove(cluster.pods());
                 }
             }
@@ -124,6 +127,7 @@ class HostDrainTest {
 
     @Test
     @DisplayName("Host drain: two hosts at once, with pools of different data roles: one eviction at a time, never red")
+    @Disturbs(Disturbance.HOSTS)
     void twoHostsAtOnce(TestNamespaces namespaces, KubernetesClient client, Hosts hosts, Figures figures) {
         List<String> names = hosts.names();
         ClusterManifest manifest = ClusterManifest.load("small")
@@ -159,6 +163,7 @@ class HostDrainTest {
 
     @Test
     @DisplayName("Host drain: a pod in a crash loop can be evicted, and the node with the other copies cannot")
+    @Disturbs(Disturbance.HOSTS)
     void crashingPod(TestNamespaces namespaces, KubernetesClient client, Figures figures) {
         ClusterManifest manifest = ClusterManifest.load("small");
         Cluster cluster = namespaces.open("drain-crash").apply(manifest).awaitGreen();

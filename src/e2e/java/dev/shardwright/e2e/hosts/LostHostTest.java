@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** A host disappears for good, with its local volume. */
 @EndToEnd
+@Disturbs(Disturbance.HOSTS)
 @Tag("full")
 @Isolated("removes a Kubernetes node")
 @DisplayName("Lost host")

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The operator is killed at random moments while it processes many old indices. */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Isolated("kills the operator")
 @DisplayName("Index lifecycle, operator killed")
 @Tag("full")

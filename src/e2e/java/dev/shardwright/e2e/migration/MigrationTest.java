@@ -9,6 +9,8 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Migrates indices from one cluster to another, and switches the application to the new cluster. */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.LONG + 4)
 @DisplayName("Migration")
 class MigrationTest {

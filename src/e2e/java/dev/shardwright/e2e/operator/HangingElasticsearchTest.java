@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** An Elasticsearch cluster that accepts connections but never responds does not slow down other clusters. */
 @EndToEnd
+@Disturbs(Disturbance.HOSTS)
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("A hanging Elasticsearch")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
@@ -54,6 +56,7 @@ class LeaderChangeTest {
     @Test
     @DisplayName("leader stopped five times during edits: the other replica takes over within 3 s, and they never"
             + " write at the same time")
+    @Disturbs(Disturbance.OPERATOR)
     void cleanStop(
             KubernetesClient client, TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
         change(namespaces, operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
@@ -64,6 +67,7 @@ class LeaderChangeTest {
     @Test
     @DisplayName("leader killed five times during edits: the other replica takes over when the lease expires, and"
             + " they never write at the same time")
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void kill(TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
         change(namespaces, operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
     }
@@ -72,6 +76,7 @@ class LeaderChangeTest {
     @Test
     @DisplayName("leader's container killed during edits: the next leader acquires the lease before it writes, also"
             + " in the same pod")
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void crash(TestNamespaces namespaces, Operator operator, AuditLog audit) {
         audit.require();
         duringEdits(namespaces, operator, () -> {

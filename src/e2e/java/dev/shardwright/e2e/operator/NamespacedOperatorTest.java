@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** An operator that watches only its own namespace. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Isolated("stops the operator")
 @DisplayName("Permissions")
 @Tag("full")

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Some platforms add the variables for an HTTP proxy to every pod. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Tag("full")
 @Isolated("restarts the operator")
 @DisplayName("Operator behind a proxy")

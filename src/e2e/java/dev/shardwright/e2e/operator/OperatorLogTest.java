@@ -2,6 +2,8 @@ package dev.shardwright.e2e.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The libraries of the operator use three logging APIs, and the Java runtime prints its own warnings. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Tag("full")
 @Isolated("restarts the operator")
 @DisplayName("Operator log")

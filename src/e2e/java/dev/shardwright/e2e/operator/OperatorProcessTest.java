@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the startup time and the memory of the operator's process. */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Tag("full")
 @Isolated("stops the operator")
 @DisplayName("Operator process")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.LocalKubernetes;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Upgrades the operator to a version that generates different pods. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Isolated("replaces the operator")
 @DisplayName("Operator upgraded")
 @Tag("full")

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Hosts;
+import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** An init container raises vm.max_map_count. Without it, a condition explains the failure. */
 @EndToEnd
+@Disturbs(Disturbance.HOSTS)
 @Order(EndToEnd.SHORT + 4)
 @Isolated("changes a setting of the hosts")
 @DisplayName("vm.max_map_count")
@@ -33,6 +37,7 @@ class MaxMapCountTest {
 
     @BeforeEach
     void lower(Hosts hosts) {
+        LocalKubernetes.requireBecauseIt("lowers vm.max_map_count, which can stop every Elasticsearch on the hosts");
         for (String node : hosts.names()) {
             before.put(node, hosts.run(node, "cat " + FILE).trim());
             hosts.run(node, "echo " + TOO_LOW + " >" + FILE);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.NodeMemory;
+import dev.shardwright.e2e.harness.OfficialImage;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
@@ -18,8 +20,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("podTemplate is applied as written")
 class PodTemplateAppliedTest {
     private static final String HOME = "/usr/share/elasticsearch";
-    /** The test image has this plugin. */
-    private static final String INSTALLED_PLUGIN = "shardwright-test-s3";
+    /** The test image has its plugin already. The official image downloads the other. */
+    private static final String INSTALLED_PLUGIN = OfficialImage.IN_USE ? "analysis-icu" : "shardwright-test-s3";
+
 
     private static final ClusterManifest FROM_OTHER_OPERATOR = ClusterManifest.load("single")
             .with(c -> c.pool("node").remove("resources"))
@@ -28,11 +31,11 @@ class PodTemplateAppliedTest {
                       initContainers:
                       - name: sysctl
                         securityContext: {privileged: true, runAsUser: 0}
-                        command: [sh, -c, 'echo 262144 >/proc/sys/vm/max_map_count']
+                        command: [sh, -c, '[ $(cat /proc/sys/vm/max_map_count) -ge 262144 ] || echo 262144 >/proc/sys/vm/max_map_count']
                       containers:
                       - name: elasticsearch
-                        resources: {requests: {cpu: 0.1, memory: 1Gi}, limits: {memory: 1Gi}}
-                    """);
+                        resources: {requests: {cpu: 0.1, memory: %1$s}, limits: {memory: %1$s}}
+                    """.formatted(NodeMemory.LIMIT));
 
     @Test
     @DisplayName("unknown plugin: the status names it; corrected: a green node with the plugins of the image")
@@ -49,6 +52,6 @@ class PodTemplateAppliedTest {
         assertThat(cluster.elastic().get("/_cat/plugins?format=json").toString())
                 .contains(INSTALLED_PLUGIN);
         assertThat(cluster.file("single-node-0", HOME + "/config/jvm.options.d/heap.options"))
-                .contains("-Xmx512m");
+                .contains("-Xmx" + NodeMemory.DEFAULT_HEAP);
     }
 }

@@ -10,6 +10,8 @@ import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.Figures;
@@ -117,6 +119,7 @@ class VolumesAndKeystoreTest {
     @Test
     @Tag("full")
     @DisplayName("reloadable secure settings: every keystore and every node has them, no pod restarts")
+    @Disturbs(Disturbance.OPERATOR)
     void reloaded(TestNamespaces namespaces, Operator operator, Figures figures) {
         TestNamespace namespace = namespaces.open("reload");
         keys(namespace, Map.of(FIRST, "b25l"));

@@ -13,6 +13,8 @@ import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
@@ -59,6 +61,7 @@ class FaultsDuringChangeTest {
 
     @Test
     @DisplayName("operator SIGKILLed every 20 s while a cluster of three grows, shrinks and restarts")
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void operatorKilledWhileScalingAndRestarting(TestNamespaces namespaces, Operator operator, Figures figures) {
         Cluster cluster = namespaces.open("faults").apply(MIXED).awaitGreen();
         Leftovers before = Leftovers.of(cluster);
@@ -85,6 +88,7 @@ class FaultsDuringChangeTest {
     @Tag("full")
     @DisplayName(
             "operator SIGKILLed every 20 s while a cluster is upgraded, a pool is renamed and masters are" + " removed")
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void operatorKilledWhileAllIsChanged(TestNamespaces namespaces, Operator operator, Figures figures) {
         ClusterManifest old = FIVE.put("/version", AVAILABLE.previousMajor());
         Cluster cluster = namespaces.open("faults-all").apply(old).awaitGreen();
@@ -109,6 +113,7 @@ class FaultsDuringChangeTest {
     @Test
     @Tag("full")
     @DisplayName("a Kubernetes node is lost with its pods, and comes back: 0 documents lost, the others untouched")
+    @Disturbs(Disturbance.HOSTS)
     void nodeLost(TestNamespaces namespaces, Operator operator, LocalKubernetes local, Hosts hosts, Figures figures) {
         local.require();
         Cluster cluster = namespaces.open("faults-node").apply(MIXED).awaitGreen();
@@ -168,6 +173,7 @@ class FaultsDuringChangeTest {
     @Test
     @Tag("full")
     @DisplayName("API server restarted three times while every node restarts: 0 documents lost, green")
+    @Disturbs(Disturbance.HOSTS)
     void apiServerRestarted(TestNamespaces namespaces, LocalKubernetes local, Figures figures) {
         local.require();
         Cluster cluster = namespaces.open("faults-api").apply(MIXED).awaitGreen();

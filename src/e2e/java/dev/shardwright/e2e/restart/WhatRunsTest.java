@@ -7,6 +7,8 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -109,6 +111,7 @@ class WhatRunsTest {
     @Test
     @DisplayName(
             "kubectl rollout restart restarts a node once, also if the operator is killed; other edits have an event")
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void commandsOfKubectl(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("rollout");

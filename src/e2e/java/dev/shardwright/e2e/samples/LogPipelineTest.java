@@ -4,6 +4,8 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sends lines from many sources while the programs of the stack are killed and Elasticsearch is stopped. */
 @EndToEnd
+@Disturbs(Disturbance.HOSTS)
 @DisplayName("Log stack")
 @Tag("full")
 class LogPipelineTest {

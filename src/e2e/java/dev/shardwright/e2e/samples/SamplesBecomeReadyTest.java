@@ -47,19 +47,18 @@ class SamplesBecomeReadyTest {
     @DisplayName("samples:")
     void reachesReady(String file, TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("sample");
-        List<HasMetadata> items = namespace.apply(Samples.read(file));
+        // A user who has tried the sample has its namespace, which the test must not change or delete.
+        List<HasMetadata> items = namespace.apply(Samples.read(file).replace("search-restricted", namespace.name()));
 
         List<Cluster> clusters = items.stream()
                 .filter(i -> "ElasticCluster".equals(i.getKind()))
-                .map(i -> namespace
-                        .in(i.getMetadata().getNamespace())
-                        .cluster(i.getMetadata().getName()))
+                .map(i -> namespace.cluster(i.getMetadata().getName()))
                 .toList();
         assertThat(clusters).as("clusters in " + file).isNotEmpty();
         clusters.forEach(Cluster::awaitGreen);
         clusters.forEach(
                 c -> assertThat(c.elastic().nodes()).hasSameSizeAs(c.pods()).isNotEmpty());
-        clusters.forEach(c -> c.namespace().close());
+        namespace.close();
     }
 
     static Stream<String> files() throws IOException {

@@ -129,7 +129,7 @@ public record StartMistake(
                     "kubectl logs"),
             pod(
                     "a host that does not exist",
-                    "{nodeSelector: {disk: ssd}}",
+                    "{nodeSelector: {disk: no-such-disk}}",
                     "didn't match Pod's node affinity/selector",
                     "podTemplate"),
             pool(
@@ -141,8 +141,8 @@ public record StartMistake(
             pool(
                     "a storage class that does not exist",
                     "storage",
-                    "{size: 2Gi, storageClassName: fast}",
-                    "\"fast\" not found",
+                    "{size: 2Gi, storageClassName: no-such-class}",
+                    "\"no-such-class\" not found",
                     "StorageClass"),
             ownLog("a misspelled setting with an own plain log", PLAIN_LOG, MISSPELLED, "search.max_bucket]", "config"),
             ownLog("a misspelled setting with an own JSON log", JSON_LOG, MISSPELLED, "search.max_bucket]", "config"),

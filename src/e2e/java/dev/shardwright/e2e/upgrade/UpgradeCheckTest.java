@@ -77,7 +77,7 @@ class UpgradeCheckTest {
     }
 
     private static ClusterManifest at(String version) {
-        return MIXED.put("/version", '"' + version + '"');
+        return MIXED.withVersion(version).withoutOwnIndices();
     }
 
     private void requestedCheckNamesBlockingIndices(Cluster cluster) {

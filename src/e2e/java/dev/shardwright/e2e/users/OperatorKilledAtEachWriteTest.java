@@ -9,6 +9,8 @@ import dev.shardwright.e2e.harness.Claims;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -39,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * watch shows a write, by which time it may have made the next one.
  */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Tag("full")
 @Isolated("kills the operator")
 @DisplayName("Operator killed after each write of content and users")

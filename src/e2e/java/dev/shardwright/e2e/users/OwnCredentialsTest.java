@@ -13,7 +13,6 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -58,9 +57,9 @@ class OwnCredentialsTest {
     void credentialsOfTheUser(int major, TestNamespaces namespaces, Operator operator) throws GeneralSecurityException {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("credentials-" + major);
-        secret(namespace, SUPPLIED, Map.of("password", "first-password\n"));
-        secret(namespace, "roles", Map.of("roles.yml", PLAIN + FAULTY));
-        secret(namespace, "old-users", userFiles());
+        namespace.applySecret(SUPPLIED, Map.of("password", "first-password\n"));
+        namespace.applySecret("roles", Map.of("roles.yml", PLAIN + FAULTY));
+        namespace.applySecret("old-users", userFiles());
         Cluster cluster = namespace.apply(ClusterManifest.load("single")
                 .withVersion(AVAILABLE.major(major))
                 .put("/auth", """
@@ -98,8 +97,8 @@ class OwnCredentialsTest {
         try (Elastic api = cluster.elasticAs("elastic", "first-password")) {
             api.send("PUT", "/_security/role/later", "{\"cluster\": [\"monitor\"]}");
         }
-        secret(namespace, "roles", Map.of("roles.yml", PLAIN + CORRECTED));
-        secret(namespace, SUPPLIED, Map.of("password", "second-password"));
+        namespace.applySecret("roles", Map.of("roles.yml", PLAIN + CORRECTED));
+        namespace.applySecret(SUPPLIED, Map.of("password", "second-password"));
         await(cluster, "no warning", () -> warning(cluster).isEmpty());
         await(cluster, "the second password", () -> accepts(cluster, "second-password"));
         assertThat(accepts(cluster, "first-password")).isFalse();
@@ -144,15 +143,6 @@ class OwnCredentialsTest {
                 .getEncoded();
         return "{PBKDF2}10000$" + Base64.getEncoder().encodeToString(salt) + "$"
                 + Base64.getEncoder().encodeToString(key);
-    }
-
-    private static void secret(TestNamespace namespace, String name, Map<String, String> texts) {
-        namespace.apply(new SecretBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
-                .withStringData(texts)
-                .build());
     }
 
     private static String warning(Cluster cluster) {

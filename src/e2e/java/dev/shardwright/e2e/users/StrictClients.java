@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.users;
 
 import dev.shardwright.e2e.harness.Command;
+import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.TestNamespace;
 import java.io.IOException;
 import java.net.URI;
@@ -39,6 +40,10 @@ record StrictClients(TestNamespace namespace, Path folder) {
             END
             true
             """;
+
+    StrictClients {
+        LocalKubernetes.requireRoutesToPods();
+    }
 
     /** The clients that can log in. */
     List<String> thatConnect(String secret, String service) throws IOException {

@@ -4,6 +4,8 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Resources that the API server accepts but the model classes cannot represent, with the deployed operator. */
 @EndToEnd
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 8)
 @DisplayName("An unreadable resource does not affect others")
 class UnreadableResourcesTest {

@@ -7,6 +7,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.NodeMemory;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class DeletedClaimsTest {
     private static final int DOCUMENTS = 1000;
     private static final ClusterManifest THREE = ClusterManifest.load("mixed")
-            .putInPool("node", "resources", "{requests: {cpu: 50m, memory: 900Mi}, limits: {memory: 900Mi}}");
+            .putInPool("node", "resources", NodeMemory.SMALL);
 
     @Test
     @Tag("full")

@@ -18,7 +18,6 @@ import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
-import software.amazon.awssdk.services.s3.S3Configuration;
 
 /** The S3 clients of this node. Each is created on first use, and again after the settings change. */
 final class S3Clients {
@@ -57,8 +56,6 @@ final class S3Clients {
                 .forcePathStyle(settings.pathStyleAccess())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(
-                        S3Configuration.builder().chunkedEncodingEnabled(false).build())
                 .httpClientBuilder(UrlConnectionHttpClient.builder()
                         .socketTimeout(Duration.ofMillis(settings.readTimeout().millis())))
                 .overrideConfiguration(override -> override
