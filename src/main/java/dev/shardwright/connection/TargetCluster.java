@@ -46,6 +46,7 @@ public final class TargetCluster {
     public static ConnectionReason reason(FailureKind problem) {
         return switch (problem) {
             case UNAUTHORIZED, FORBIDDEN -> ConnectionReason.Unauthorized;
+            case BLOCKED -> ConnectionReason.Refused;
             case TLS -> ConnectionReason.CertificateNotTrusted;
             case BUSY -> ConnectionReason.Overloaded;
             case NO_MASTER -> ConnectionReason.NoMaster;

@@ -87,6 +87,7 @@ final class ConditionMessages {
             case UNAUTHORIZED, FORBIDDEN ->
                 "Elasticsearch does not accept the operator's user" + since + pollFailure.message();
             case NO_MASTER -> "the nodes answer, but no master is elected" + since + pollFailure.message();
+            case BLOCKED -> "a block in Elasticsearch refuses a request" + since + pollFailure.message();
             case BUSY -> "Elasticsearch is overloaded and rejects requests" + since + pollFailure.message();
             case UNAVAILABLE, SERVER_ERROR, UNEXPECTED, MALFORMED ->
                 "Elasticsearch returns an error or an unexpected answer" + since + pollFailure.message();

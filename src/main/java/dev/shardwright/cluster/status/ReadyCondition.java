@@ -109,7 +109,7 @@ final class ReadyCondition {
             case TLS -> ConditionReason.CertificateNotTrusted;
             case UNAUTHORIZED, FORBIDDEN -> ConditionReason.Unauthorized;
             case BUSY -> ConditionReason.Overloaded;
-            case UNAVAILABLE, SERVER_ERROR, UNEXPECTED, MALFORMED -> ConditionReason.UnexpectedAnswer;
+            case UNAVAILABLE, SERVER_ERROR, UNEXPECTED, MALFORMED, BLOCKED -> ConditionReason.UnexpectedAnswer;
         };
     }
 

@@ -25,5 +25,7 @@ public enum FailureKind {
     /** A status that is not expected for this request. */
     UNEXPECTED,
     /** The status is successful, but the body is empty, incomplete, too large, not JSON, or lacks a field. */
-    MALFORMED
+    MALFORMED,
+    /** 403: a block of the cluster or of an index refuses the request, whichever user sends it. */
+    BLOCKED
 }

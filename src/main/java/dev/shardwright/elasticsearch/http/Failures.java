@@ -14,6 +14,8 @@ import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLException;
@@ -27,6 +29,15 @@ final class Failures {
 
     /** The cluster answers, but shards of an index are missing. */
     private static final String NO_SHARDS = "search_phase_execution_exception";
+
+    /** The settings that cause blocks, by the numbers of the blocks, which are the same in all versions. */
+    private static final Map<Integer, String> BLOCKS = Map.of(
+            5, "index.blocks.read_only",
+            6, "cluster.blocks.read_only",
+            7, "index.blocks.read",
+            8, "index.blocks.write",
+            9, "index.blocks.metadata",
+            13, "cluster.blocks.read_only_allow_delete");
 
     private static final int QUOTE_LIMIT = 150;
 
@@ -42,6 +53,9 @@ final class Failures {
      * @param quotes whether the message has the reason that the server gives
      */
     static <T> Failure<T> ofStatus(String address, RawError error, boolean quotes) {
+        if (error.is(403, "cluster_block_exception")) {
+            return blocked(address, error.reason());
+        }
         int status = error.status();
         Optional<String> type = error.type();
         FailureKind problem = error.isUnsupported()
@@ -68,6 +82,21 @@ final class Failures {
                                 : error.access()
                                                 .map(why -> ": " + why.message())
                                                 .orElse("") + "."));
+    }
+
+    /** The text of the server is not shown, so the message is the same each time. */
+    private static <T> Failure<T> blocked(String address, String reason) {
+        List<String> settings = BLOCKS.entrySet().stream()
+                .filter(block -> reason.contains("FORBIDDEN/" + block.getKey() + "/"))
+                .map(Map.Entry::getValue)
+                .sorted()
+                .toList();
+        return new Failure<>(
+                FailureKind.BLOCKED,
+                address + " answered with status 403 (cluster_block_exception): "
+                        + (settings.isEmpty()
+                                ? "the cluster or an index has a block. See GET _cluster/state/blocks."
+                                : String.join(" and ", settings) + " is true. Set it to null."));
     }
 
     private static FailureKind unavailable(String type) {

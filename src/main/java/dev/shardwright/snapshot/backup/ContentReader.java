@@ -35,6 +35,7 @@ final class ContentReader {
     /** An index can have these while the cluster answers for others, for example because of a corrupt shard. */
     private static final Set<FailureKind> OF_ONE_INDEX = EnumSet.of(
             FailureKind.FORBIDDEN,
+            FailureKind.BLOCKED,
             FailureKind.TIMED_OUT,
             FailureKind.SERVER_ERROR,
             FailureKind.UNEXPECTED,

@@ -39,6 +39,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     /** The cluster has answered, so it may accept the request for other indices. For example, the disk of one node is full. */
     private static final Set<FailureKind> ANSWERS = EnumSet.of(
             FailureKind.FORBIDDEN,
+            FailureKind.BLOCKED,
             FailureKind.BUSY,
             FailureKind.SERVER_ERROR,
             FailureKind.UNEXPECTED,

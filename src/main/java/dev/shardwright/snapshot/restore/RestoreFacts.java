@@ -46,7 +46,7 @@ record RestoreFacts(
         Optional<ClusterFeatures> features) {
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
     private static final Set<FailureKind> HIDDEN =
-            EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.UNEXPECTED);
+            EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.BLOCKED, FailureKind.UNEXPECTED);
 
     /** The names of all indices of the cluster. */
     Stream<String> indexNames() {

@@ -56,7 +56,8 @@ public record Marks(TargetCluster cluster) {
         return switch (request.get()) {
             case Reply.Answer<Outcome<T>>(Outcome.Accepted<T>(var value)) -> Reply.answer(value);
             case Reply.Answer<Outcome<T>>(Outcome.Refused<T>(var why)) -> {
-                if (!why.isPermanent()) {
+                // A read-only cluster has marks, and accepts new ones when the block is removed.
+                if (!why.isPermanent() || why.type().equals("cluster_block_exception")) {
                     throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
                 }
                 yield Reply.answer(without);
